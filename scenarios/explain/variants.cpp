@@ -7,6 +7,7 @@
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/kind.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -88,6 +89,7 @@ std::optional<double> Variants::early_saving(const Evaluation& variant, std::siz
 }
 
 std::optional<double> Variants::extra_price(const Evaluation& variant) const {
+  if (variant.costs().missing().size() > base_.costs().missing().size()) return std::nullopt;  // A part without a price would look free.
   const auto now = base_.price(), then = variant.price();
   return now && then ? std::optional(*then - *now) : std::nullopt;
 }

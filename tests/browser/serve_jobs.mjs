@@ -45,7 +45,7 @@ async function two_data_centres(page, user) {
     'Data loss (RPO)': '0s',
   });
   await user.press('Get advice');
-  await shows(await paper_of(page, 'advise'), '#paper h1', /^Recommended.*berlin and hamburg/i);
+  await shows(await paper_of(page, 'advise'), '#paper h1', /^Recommended: two sites/);
   await ends_well(page, user, /^Advice: ✓/);
   is(page, await page.locator('#design-rtt').inputValue(), '4ms', 'the round trip of the design');
 }
@@ -58,10 +58,11 @@ async function helm_values(page, user) {
   await check_layout(page);
   await check_accessibility(page);
   const [before] = await tiles(page);
-  await user.fill('.assumptions', {'Nodes (brokers)': '6'});
+  await user.fill('.assumptions', {'Nodes (brokers)': '9'});
   check((await tiles(page))[0] !== before, 'the bill is still that of the assumed nodes');
   is(page, await texts(page, '.assumptions summary:has-text("12 nodes")'), [], 'the assumption that was replaced');
   await apply_first_change(page);
+  await shows(page, '.tiles .change', /^\d+ USD more$/); // Disks without a price would be the cheapest.
   await user.fill('#design', {'Name of this design': 'Larger disks'});
   await ends_well(page, user, /^Recommended/);
   is(page, await texts(page, '.compared thead th'), ['What I have', 'Larger disks'], 'the candidates');

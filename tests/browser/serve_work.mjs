@@ -42,7 +42,7 @@ await shows(page, '#design h1:visible', /3 brokers.*2 partitions/);
 await page.locator('.settings summary').click();
 await page.getByLabel('Find any setting').fill('election timeout');
 await user.fill('.settings', {'Raft election timeout': 'soon'});
-await shows(page, '.settings .field:has(.errors p)', /^Raft election timeoutExpected a duration.*leader/);
+await shows(page, '.settings .field:has(.errors p)', /^Raft election timeout.*Expected a duration.*leader/);
 await user.fill('.settings', {'Raft election timeout': '9s'});
 await user.fill('#design', {'Name of this design': '<b>Patient</b>'});
 await user.tab('Advise');
@@ -96,7 +96,8 @@ await shows(other, '#refusal p', /kept your unsaved work/);
 const guest = await open_start(browser, url + link.slice(link.indexOf('#')));
 is(guest, await tiles(guest), await tiles(page), 'the design of the link');
 await user_of(guest).paste('kind: Requirements\nprofile: etcd-3.6\nuptime: 99%\nsites: {berlin: {halls: 3}}\nmachines: {m: {cores: 8, memory: 32GiB, price: 200 EUR/month}}\n');
-await guest.frameLocator('#advise iframe').locator('#paper h1', {hasText: /^Recommended.*berlin/i}).waitFor();
+await guest.frameLocator('#advise iframe').locator('#paper h1', {hasText: /^Recommended/}).waitFor();
+await shows(guest, '#take h1', /^etcd-3.6.*berlin/);
 const advised = await saved_file(guest, folder, () => user_of(guest).press('Save the scenario'));
 is(guest, await guest.locator('#take textarea').inputValue(), readFileSync(advised, 'utf8'), 'the design under "Take it away"');
 

@@ -38,10 +38,7 @@ class Present {
   // of three linear functions, for which Simpson's rule is exact.
   double pass(double span_s) {
     if (is_empty()) return 0;
-    const bool is_constant = std::ranges::all_of(sums_, [](const Sum& sum) { return sum.per_s == 0; });
-    const double first = failing(0);
-    const auto later = [&](double later_s) { return is_constant ? first : failing(later_s); };
-    const double share = (first + 4 * later(span_s / 2) + later(span_s)) / 6;
+    const double share = (failing(0) + 4 * failing(span_s / 2) + failing(span_s)) / 6;
     for (Sum& sum : sums_) sum.share += sum.per_s * span_s;
     return share;
   }

@@ -10,6 +10,7 @@
 
 #include "analysis/report/words.hpp"
 #include "scenarios/import/values.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/support.hpp"
@@ -88,12 +89,13 @@ std::vector<Trial> trials_of(const std::vector<std::string>& keys, const Source&
 }
 
 // A design, and what is wrong with it by the checks that need no sampling.
-struct Patient {
+struct Attempt {
   Source source;
   Trial settings{};
   std::vector<analysis::Alarm> obstacles{};
   double harm = 0;
   std::optional<double> price{};
+  std::size_t unpriced = 0;  // Items that the price lacks.
 };
 
 class RepairSearch {
@@ -109,57 +111,58 @@ class RepairSearch {
   // Each round takes the change that removes the most, and of those the cheapest.
   std::optional<Trial> settings() const {
     constexpr int most_rounds = 5;
-    std::optional<Patient> now = examined({});
+    std::optional<Attempt> now = examined({});
     for (int round = 0; round < most_rounds && now && now->harm > 0; ++round) now = improved(*now);
     if (!now || now->harm > 0 || now->settings.empty()) return std::nullopt;
     return now->settings;
   }
 
  private:
-  std::optional<Patient> examined(const Trial& settings) const {
+  std::optional<Attempt> examined(const Trial& settings) const {
     const Source::Loaded source = source_.with(settings);
     if (!source) return std::nullopt;
     const Evaluation design = Evaluator().evaluate(*source);
-    Patient patient{*source, settings, obstacles_of(design.scenario(), design.world()), 0, design.price()};
+    Attempt attempt{*source, settings,       obstacles_of(design.scenario(), design.world()),
+                    0,       design.price(), design.costs().missing().size()};
     for (std::size_t c = 0; c < design.scenario().clusters.size(); ++c) {
       for (analysis::Alarm& alarm : support_alarms(design.scenario(), design.world(), c))
-        patient.obstacles.push_back(std::move(alarm));
-      add_overload(design, c, patient);
+        attempt.obstacles.push_back(std::move(alarm));
+      add_overload(design, c, attempt);
     }
-    std::erase_if(patient.obstacles,
+    std::erase_if(attempt.obstacles,
                   [](const analysis::Alarm& one) { return one.kind == analysis::Alarm::Kind::conditional; });
     // A new obstacle counts less, because it may be a step on the way: a larger disk needs more volumes.
-    for (const analysis::Alarm& alarm : patient.obstacles)
+    for (const analysis::Alarm& alarm : attempt.obstacles)
       for (const std::string& subject : alarm.subjects)
-        patient.harm += first_subjects_.contains(subject) ? 1 : 0.75;
-    return patient;
+        attempt.harm += first_subjects_.contains(subject) ? 1 : 0.75;
+    return attempt;
   }
 
-  void add_overload(const Evaluation& design, std::size_t index, Patient& patient) const {
+  void add_overload(const Evaluation& design, std::size_t index, Attempt& attempt) const {
     const Cluster& cluster = design.scenario().clusters[index];
     if (cluster.load.is_assumed || demand_of(cluster) <= 0) return;
     double use = std::max(demand_of(cluster), cluster.load.peak_per_s) / design.capacity(index);
     if (needs_reserve_) use = std::max(use, demand_of(cluster) / design.always_carried(index));
     if (use <= 1) return;
-    patient.harm += 1 + std::log2(use);
-    patient.obstacles.push_back({analysis::Alarm::Kind::too_small, cluster.name, {}});
+    attempt.harm += 1 + std::log2(use);
+    attempt.obstacles.push_back({analysis::Alarm::Kind::too_small, cluster.name, {}});
   }
 
-  std::optional<Patient> improved(const Patient& now) const {
+  std::optional<Attempt> improved(const Attempt& now) const {
     std::set<std::string> keys;
     for (const analysis::Alarm& alarm : now.obstacles)
       for (const std::string& key : keys_of_alarm(alarm, now.source.scenario()).remedies) keys.insert(key);
-    std::optional<Patient> best;
+    std::optional<Attempt> best;
     for (const Trial& trial : trials_of({keys.begin(), keys.end()}, now.source)) {
       Trial settings = now.settings;
       std::erase_if(settings, [&](const Setting& one) {
         return std::ranges::count(trial, one.path, &Setting::path) > 0;
       });
       settings.insert(settings.end(), trial.begin(), trial.end());
-      std::optional<Patient> next = examined(settings);
+      std::optional<Attempt> next = examined(settings);
       if (!next || next->harm >= now.harm || (now.price && !next->price)) continue;
-      if (!best || std::tie(next->harm, next->price) < std::tie(best->harm, best->price))
-        best = std::move(next);
+      const auto rank = [](const Attempt& one) { return std::tuple(one.harm, one.unpriced, one.price); };
+      if (!best || rank(*next) < rank(*best)) best = std::move(next);
     }
     return best;
   }

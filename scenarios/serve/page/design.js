@@ -92,13 +92,14 @@ function design_heading(name) {
   const [verdict, other_alarms] = design_verdict(),
     [letter, title, against] = [el('span', {class: 'letter'}), el('h1'), el('span')],
     pin = action('Pin this design', () => kept.shown && pin_design(kept.shown.id));
-  when('shown', ({id, recipe, title: words}) => {
+  when('shown', ({id, title: words}) => {
     letter.textContent = tried_letter(id);
-    title.textContent = (recipe.library && recipe.changes.length === 0 ? 'Example, ' : '') + words;
+    title.textContent = words;
   });
   when('compared', () => {
-    const is_pinned = kept.pinned === kept.shown.id;
-    against.textContent = is_pinned ? 'Pinned: changes are compared with it' : `Compared with ${tried_letter(kept.pinned)}: ${shortened(tried_name(kept.pinned), 50)}`;
+    const is_pinned = kept.pinned === kept.shown.id,
+      pinned = kept.shown.recipe.library ? 'Pinned example, to compare with' : 'Pinned: changes are compared with it';
+    against.textContent = is_pinned ? pinned : `Compared with ${tried_letter(kept.pinned)}: ${shortened(tried_name(kept.pinned), 50)}`;
     pin.setAttribute('aria-disabled', String(is_pinned));
   });
   return [el('div', {class: 'titled'}, letter, title, name), el('div', {class: 'judged'}, verdict, el('p', {class: 'pinning'}, against, pin)), other_alarms];
