@@ -35,7 +35,7 @@ constexpr AskedOption asked_options[] = {
     {"place", "", "Where it runs", "", "The clouds are AWS, Azure and Google", "cloud"},
     {"region", "cloud", "Region or city", "frankfurt", "A region of a cloud, such as eu-central-1, or its city", "frankfurt"},
     {"data-in", "cloud", "Data must stay in", "germany", "The EU or a country. It applies to backups too"},
-    {"sites", "own", "Data centres", "berlin, hamburg", "The names of up to three, with commas between them"},
+    {"sites", "own", "Data centres", "berlin, hamburg", "Up to three names. To go on working without one of them, also give RPO and RTO"},
     {"halls", "own", "Halls in each", "2", "Rooms with their own power and cooling (default: 1)"},
     {"round-trips", "own", "Round trip between them", "4ms", "What ping shows from one data centre to another"},
     {"cores", "own", "vCPUs of a machine", "8", "Of the machines that you can get there"},
@@ -45,11 +45,11 @@ constexpr AskedOption asked_options[] = {
     {"busy-hours", "", "Busy hours of a day", "8", "A day's load arrives in these hours (default: 8 for Camunda, else 24)"},
     {"peak", "", "Peak load", "5/s", "The highest load (default: a quarter more than the usual one)"},
     {"growth", "", "Growth in a year", "40%"},
-    {"tasks", "instances", "Tasks per instance", "10", "The steps that workers do in one process; if you do not know, take 10 (default: 1)"},
-    {"retention", "", "History is kept for", "30days"},
+    {"tasks", "instances", "Tasks per instance", "10", "The steps that workers do in one process. Ten are typical, but an empty field counts one"},
+    {"retention", "", "History is kept for", "30days", "Finished instances (default: 30 days), or messages (default: that of the product)"},
     {"uptime", "", "Availability", "99.9%", nullptr, "99.95%"},
-    {"rpo", "", "Data loss (RPO)", "1h", "How much recent work a destroyed site may take; 0s for none (default: daily backups)"},
-    {"rto", "", "Time to recover (RTO)", "4h", "How long the recovery from a destroyed site may take on average"},
+    {"rpo", "", "Data loss (RPO)", "1h", "How much recent data you can afford to lose with a data centre; 0s for none (default: a day)"},
+    {"rto", "", "Time to recover (RTO)", "4h", "How soon it must work again after a data centre is destroyed (default: any time)"},
     {"platform", "", "Platform", "", "What the brokers run on (default: Kubernetes)"},
     {"budget", "", "Budget a month", "2500EUR"},
     {"downtime-cost", "", "An hour of downtime costs", "4000EUR"},
@@ -162,6 +162,7 @@ std::optional<Error> wrong_region(const Needs& needs) {
 
 // Reads the form as the options of `nines advise`.
 Result<AdviceOrder> read_advice_form(FormValues form) {
+  if (form["rpo"] == "0") form["rpo"] = "0s";  // As the paper prints it.
   const bool is_own = form["place"] == "own";
   Errors errors = is_own ? fill_premises(form) : Errors();
   if (!errors.empty()) return fail(std::move(errors));

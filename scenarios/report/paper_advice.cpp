@@ -165,7 +165,7 @@ void describe_whole(const Advice& advice, Paper& paper) {
 std::string reason_for_choice(const Advice& advice) {
   const Needs& needs = advice.needs;
   std::string words = has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
-                                         : "It is the cheapest design that meets every requirement";
+                                         : "Of the designs searched, it is the cheapest that meets every requirement";
   if (!needs.start && !needs.allows_more_regions()) words += " in one region";
   words += needs.lasting ? ", with the layout that the third year needs." : ".";
   if (requests_caveat(advice.choice.value(), needs).empty()) return words;

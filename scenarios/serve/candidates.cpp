@@ -1,10 +1,12 @@
 #include "scenarios/serve/candidates.hpp"
 
+#include <map>
 #include <memory>
 #include <utility>
 
 #include "analysis/report/page.hpp"
 #include "analysis/report/scorecard/views.hpp"
+#include "analysis/report/words.hpp"
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/compare/decision.hpp"
 #include "scenarios/report/page_data.hpp"
@@ -13,11 +15,20 @@
 namespace nines::scenarios::serve {
 namespace {
 
-// One design has no rival, so its paper recommends nothing.
-Paper paper_of_one(Paper paper, const JudgedSide& judged) {
-  paper.subject = "One design";
-  paper.headline = judged.side->name + ": " + analysis::verdict_text(judged.verdict);
-  paper.sentences = {analysis::verdict_said(judged.verdict), "It was not compared with other designs."};
+Paper completed_paper(Paper paper, const Decision& decision, const std::vector<NamedDesign>& candidates) {
+  const JudgedSide& first = decision.sides.front();
+  if (candidates.size() == 1) {  // It has no rival, so its paper recommends nothing.
+    paper.subject = "One design";
+    paper.headline = first.side->name + ": " + analysis::verdict_text(first.verdict);
+    paper.sentences = {analysis::verdict_said(first.verdict), "It was not compared with other designs."};
+  } else if (first.standing.empty()) {
+    paper.sentences.push_back("The paper's picture and bill are those of " + first.side->name + '.');
+  }
+  std::map<std::string, std::vector<std::string>> names;  // By what they assume.
+  for (const NamedDesign& one : candidates)
+    if (!one.assumed.empty()) names[analysis::listed(one.assumed)].push_back(one.name);
+  for (const auto& [assumed, some] : names)
+    paper.alarms.push_back("Assumed for " + analysis::listed(some) + ", because the files do not say it: " + assumed + '.');
   return paper;
 }
 
@@ -33,7 +44,7 @@ analysis::ShortAnswer answer_of_sides(const std::vector<Side>& sides) {
 Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candidates, const PageMaker& maker) {
   std::vector<Side> sides;
   std::vector<analysis::Subject> subjects;
-  for (const auto& [name, source] : candidates) {
+  for (const auto& [name, source, assumed] : candidates) {
     maker.on_step("Evaluating " + name);
     const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
     const analysis::Report& report = evaluation.report();
@@ -46,7 +57,7 @@ Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candida
   Designs designs = compared_designs(sides, answer_of_sides(sides));
   designs.version = maker.version;
   designs.build = maker.build;
-  if (sides.size() == 1) designs.paper = std::make_shared<const Paper>(paper_of_one(*designs.paper, decision.sides.front()));
+  designs.paper = std::make_shared<const Paper>(completed_paper(*designs.paper, decision, candidates));
 
   std::vector<analysis::NamedScorecard> cards;
   for (std::size_t i = 0; i < sides.size(); ++i) {

@@ -12,6 +12,7 @@ namespace nines::scenarios::serve {
 struct NamedDesign {
   std::string name;
   Source source;
+  std::vector<std::string> assumed;  // What its import has made up.
 };
 
 struct CandidatesPaper {

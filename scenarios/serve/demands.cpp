@@ -32,7 +32,7 @@ void add_site_demands(const Scenario& scenario, const analysis::Subject::Cluster
   for (const NodePool& pool : scenario.topology.pools) {
     if (pool.name != scenario.clusters.front().pools.front()) continue;
     all["cores"] = std::to_string(pool.machine.cores);
-    all["memory"] = fmt::format("{}GiB", pool.machine.memory_bytes >> 30);
+    all["memory"] = fmt::format("{:.4g}GiB", static_cast<double>(pool.machine.memory_bytes) / 0x1p30);
     if (const auto& price = pool.month) all["price"] = cost::decimal(price->micros, 0) + ' ' + price->currency;
   }
 }

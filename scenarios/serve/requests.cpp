@@ -237,7 +237,7 @@ class Exchange {
     for (const Json& one : asked_.at("candidates")) {
       auto opened = open_design(one.at("text").get<std::string>(), site_.start);
       if (!opened) return fail(opened.error());
-      all.push_back({one.at("name").get<std::string>(), std::move(opened->source)});
+      all.push_back({one.at("name").get<std::string>(), std::move(opened->source), one.at("assumed").get<std::vector<std::string>>()});
     }
     const auto paper = all.empty() ? fail(Place{}, "there is no candidate") : candidates_paper(all, maker());
     if (!paper) return fail(paper.error());

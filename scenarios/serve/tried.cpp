@@ -158,7 +158,8 @@ std::string tried_point(const Scenario& scenario, const analysis::Report& report
     kept.name = name;
     kept.cluster.clear();
   };
-  keep(worst_of(report.metrics, named::downtime), named::downtime);
+  for (const std::string& name : {std::string(named::downtime), analysis::in_bytes(named::throughput_healthy)})
+    keep(worst_of(report.metrics, name), name);
   for (const analysis::ScoreRow& row : analysis::score_rows()) {
     if (row.loss)
       point.losses.push_back(outcome_of(row, report.metrics));

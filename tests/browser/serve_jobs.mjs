@@ -48,6 +48,9 @@ async function two_data_centres(page, user) {
   await shows(await paper_of(page, 'advise'), '#paper h1', /^Recommended: two sites/);
   await ends_well(page, user, /^Advice: ✓/);
   is(page, await page.locator('#design-rtt').inputValue(), '4ms', 'the round trip of the design');
+  await user.tab('Start');
+  await user.press('Camunda');
+  is(page, await page.locator('#advice-place').inputValue(), 'own', 'the requirements after a look at an example');
 }
 
 async function helm_values(page, user) {
@@ -67,6 +70,7 @@ async function helm_values(page, user) {
   await ends_well(page, user, /^Recommended/);
   is(page, await texts(page, '.compared thead th'), ['What I have', 'Larger disks'], 'the candidates');
   await shows(page, '.compared tr', /^Verdict✗ not supported/, /^Zone fails/);
+  await shows(page, '.compared .alarms li', /^Assumed for What I have and Larger disks.*the region eastus/);
 }
 
 async function strimzi(page, user) {
@@ -77,6 +81,7 @@ async function strimzi(page, user) {
   await user.fill('.deciding', {Replicas: '3'});
   await user.fill('.sidebar > .fields', {'Minimum in sync': '2', 'Zones in each': '3'});
   await shows(page, '.losses .was.good', /was all, no backup/);
+  await shows(page, '.tiles .change', /^was 0 MB\/s/);
   await ends_well(page, user, /^(Recommended|Most available)/);
 }
 
@@ -105,7 +110,7 @@ async function own_against_advice(page, user) {
   await paper_of(page, 'compare');
   await user.press('Advice');
   await ends_well(page, user, /^Recommended/);
-  is(page, (await texts(page, '.compared thead th')).sort(), ['Advice', 'My design'], 'the candidates');
+  is(page, await texts(page, '.compared thead th'), ['My design', 'Advice'], 'the candidates');
   await shows(page, '.compared tr', /^Cost[^U]* EUR[^U]* EUR/);
 }
 

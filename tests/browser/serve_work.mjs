@@ -88,7 +88,8 @@ for (const content of bad_files) {
 is(other, await saved_work(other), work, 'the work after bad files');
 
 // Unsaved work is replaced only with consent. Playwright declines.
-await user_of(other).fill('#compare', {'Name of design A': 'Renamed'});
+await user_of(other).fill('#compare', {'Name of design B': 'What I have'});
+is(other, await texts(other, '.compared thead th'), ['What I have', 'What I have 2'], 'a name that is taken');
 await choose(other, work);
 await shows(other, '#refusal p', /kept your unsaved work/);
 

@@ -174,6 +174,8 @@ Assumptions assumptions_with_keys(const analysis::Report& report, const Scenario
     };
     if (cluster.load.is_assumed) assume("the load", "load");
     if (!scenario.topology.unmeasured_trips.empty()) assume("the round trip", "rtt");
+    if (cluster.spread == Spread::node && cluster.brokers > 1)
+      assume("the worst spread over the zones", ".spread");
     const analysis::ClusterFigures figures{&report.metrics,
                                            scenario.clusters.size() > 1 ? cluster.name + '.' : "",
                                            report.subject.clusters.at(c)};

@@ -23,14 +23,16 @@ bool is_key_below(std::string_view path, std::string_view section) {
   return path.starts_with(section) && path.substr(section.size()).starts_with('.');
 }
 
-// Without the sentences about the command line.
-std::string key_help(const std::string& description) {
+// Without the sentences about the command line, and about Camunda if the scenario has none.
+std::string key_help(const std::string& description, const Scenario& scenario) {
+  const bool has_camunda = std::ranges::any_of(
+      scenario.clusters, [](const Cluster& one) { return product_of(one).counts_instances(); });
   std::string help;
   for (std::size_t at = 0; at < description.size();) {
     const std::size_t end = std::min(description.find(". ", at), description.size()) + 2;
     const std::string sentence = description.substr(at, end - at);
-    if (sentence.find("--") == std::string::npos && sentence.find("'nines ") == std::string::npos)
-      help += sentence;
+    const auto has = [&](const char* words) { return sentence.find(words) != std::string::npos; };
+    if (!has("--") && !has("'nines ") && (at == 0 || has_camunda || !has("Camunda"))) help += sentence;
     at = end;
   }
   return help;
@@ -87,7 +89,7 @@ class KeyWalk {
     if (!enters_(path)) return;
     const std::vector<const Schema*> forms = forms_of(type);
     if (forms.size() > 1 || !forms.front()->contains("properties"))
-      add(forms, key_help(type.value("description", "")), written, path);
+      add(forms, key_help(type.value("description", ""), source_.scenario()), written, path);
     if (type.value("$ref", "") == "#/$defs/law") return;  // A distribution is written as one value.
     for (const Schema* form : forms) {
       if (form->contains("properties"))
@@ -191,13 +193,15 @@ std::vector<KeyControl> searched_keys(const Source& source, const std::string& q
 
 std::string key_label(const std::string& path) {
   // These paths do not say what they are.
-  static const std::map<std::string, const char*> labels{{"catalogs.faults", "Failure rates"},
-                                                         {"catalogs.prices", "Cloud or own hardware"},
-                                                         {"cluster.footprint.retention", "Retention"},
-                                                         {"costs.convertTo", "Currency"},
-                                                         {"expect", "Requirements"},
-                                                         {"operations.coverage", "Hours on call"},
-                                                         {"topology.clients", "Place of the clients"}};
+  static const std::map<std::string, const char*> labels{
+      {"catalogs.faults", "Failure rates"},
+      {"catalogs.prices", "Cloud or own hardware"},
+      {"cluster.footprint.retention", "Retention"},
+      {"cluster.inSync.uncleanElection", "Unclean leader election"},
+      {"costs.convertTo", "Currency"},
+      {"expect", "Requirements"},
+      {"operations.coverage", "Hours on call"},
+      {"topology.clients", "Place of the clients"}};
   if (const auto own = labels.find(path); own != labels.end()) return own->second;
   for (const std::string section : {"topology.nodePools.", "cluster.topics.", "clusters.", "faults."}) {
     const std::size_t end = path.starts_with(section) ? path.find('.', section.size()) : std::string::npos;

@@ -6,7 +6,7 @@ function advise_view(form) {
   const errors = error_box(),
     outdated = el('p', {class: 'errors', role: 'status', hidden: true}, 'This advice is for earlier requirements. Choose "Get advice" for those above.'),
     result = el('div', {class: 'advice'});
-  let searches = 0;
+  let is_searching = false;
   mark_outdated();
 
   function mark_outdated() {
@@ -30,13 +30,18 @@ function advise_view(form) {
   }
   async function search(event) {
     event?.preventDefault();
-    const own = ++searches,
-      requirements = form.values();
+    if (is_searching) return;
+    is_searching = true;
+    await undisturbed(get_advice, '#advise .advice');
+    is_searching = false;
+    if (outdated.hidden) result.querySelector('h2')?.focus({preventScroll: true});
+  }
+  async function get_advice() {
+    const requirements = form.values();
     keep({has_own_requirements: true});
     show_errors(errors, form.mark());
     await settle();
     const {answer, errors: all, cancelled} = await ask('advice', {values: requirements}, 'Pricing designs');
-    if (own !== searches) return;
     show_errors(errors, cancelled ? [{what: 'The search was cancelled before it had an answer.'}] : form.mark(all));
     if (!answer) return node.querySelector('form .errors p')?.scrollIntoView({block: 'center'});
     const is_shown = await open_design({text: answer.scenario}, 'advice');
@@ -44,7 +49,6 @@ function advise_view(form) {
     mark_outdated();
     if (kept.view !== 'advise') return refill(result);
     show_paper();
-    result.querySelector('h2').focus({preventScroll: true});
     result.scrollIntoView();
   }
   when('required', mark_outdated);
@@ -54,7 +58,7 @@ function advise_view(form) {
     'div',
     null,
     el('h1', null, 'What do you need?'),
-    el('p', {class: 'hint'}, 'nines finds the cheapest installation that meets your requirements. It needs the region, or your data centres and their machines. Other fields may stay empty.'),
+    el('p', {class: 'hint'}, 'nines searches for the cheapest installation that meets your requirements. It needs the region, or your data centres and their machines. Other fields may stay empty.'),
     el('form', {class: 'requirements', onsubmit: search}, form.node, errors, el('button', {class: 'action main'}, 'Get advice')),
     outdated,
     result,

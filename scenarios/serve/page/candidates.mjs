@@ -1,7 +1,6 @@
 // The names of designs. A named design is a candidate, and a change leaves it as it is.
 const own_name = 'What I have',
-  advice_name = 'Advice',
-  longest_name = 40;
+  advice_name = 'Advice';
 
 // These say what is asked of a design, and make no other design of it.
 const demand_fields = ['load', 'tasks', 'target', 'rtt', 'key:cluster.load.busyHours', 'key:costs.convertTo'];
@@ -39,10 +38,10 @@ function give_usual_name({before, shown, origin, fields = []}) {
   const is_correction = origin === 'assumed' || (fields.length > 0 && fields.every(one => demand_fields.includes(one)));
   if (origin === 'advice') {
     if (before && !earlier && !is_example(before) && before.product === shown.product) name_design(before.id, free_name('My design'));
-    name_design(shown.id, advice_name);
+    name_design(shown.id, free_name(advice_name));
   } else if (['paste', 'file', 'start'].includes(origin) && !shown.recipe.library) {
     name_design(shown.id, free_name(own_name));
-  } else if (is_correction && earlier && earlier !== advice_name) {
+  } else if (is_correction && earlier && !earlier.startsWith(advice_name)) {
     name_design(shown.id, earlier);
   }
 }
@@ -53,12 +52,13 @@ when('accepted', give_usual_name);
  * @param {() => string | undefined} id_of The design that it names.
  */
 function name_field(label, id_of) {
-  const input = el('input', {class: 'naming', 'aria-label': label, placeholder: 'Name it to keep it', maxlength: longest_name});
+  const input = el('input', {class: 'naming', 'aria-label': label, placeholder: 'Name it to keep it', maxlength: 40});
   input.value = name_of_design(id_of()) ?? '';
   input.addEventListener('change', () => {
     const id = id_of();
     if (!id) return;
-    name_design(id, input.value.trim());
+    name_design(id, '');
+    name_design(id, free_name(input.value.trim()));
     change_tried({});
   });
   return input;
@@ -72,4 +72,4 @@ function shown_name_field() {
   return input;
 }
 
-export {candidates, is_example, longest_name, name_design, name_field, shown_name_field};
+export {candidates, is_example, name_design, name_field, shown_name_field};

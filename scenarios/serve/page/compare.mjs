@@ -1,5 +1,6 @@
 // The view "Compare": the candidates side by side, and their decision paper.
 import {name_design, name_field} from './candidates.mjs';
+import {still_assumed} from './controls.mjs';
 
 /**
  * @typedef {object} Compared
@@ -15,7 +16,7 @@ const entrants = () => kept.tried.filter(one => one.name || one.id === kept.show
 const title_of = one => one.name ?? `Design ${one.letter}`;
 
 /**
- * Gives the others the load and the requirements of one candidate.
+ * Gives the others the load and the requirements of one candidate: all of them, or none.
  * @param {Tried} model
  * @returns {Promise<Problem[]>}
  */
@@ -23,14 +24,24 @@ async function share_demands(model) {
   /** @type {Answered<Design>} */
   const {answer, errors = []} = await ask_design(model.recipe);
   if (!answer) return errors;
+  /** @type {Map<string, ReturnType<typeof tried_entry>>} */
+  const changed = new Map();
   for (const one of entrants().filter(other => other.id !== model.id)) {
     /** @type {Answered<Design>} */
-    const changed = await ask_design({...one.recipe, changes: [...one.recipe.changes, ...answer.demands]});
-    if (!changed.answer) return (changed.errors ?? []).map(({what}) => ({what: `${title_of(one)}: ${what}`}));
-    add_tried(changed.answer);
-    if (one.name) name_design(changed.answer.id, one.name);
-    if (one.id === kept.shown?.id) await open_design(changed.answer.recipe, 'tried');
+    const {answer: design, errors: all} = await ask_design({...one.recipe, changes: [...one.recipe.changes, ...answer.demands]});
+    if (!design) return [{what: `Nothing was changed. ${title_of(one)}: ${all?.[0].what ?? 'cancelled'}`}];
+    if ([model, ...changed.values()].some(other => other.id === design.id))
+      return [{what: `Nothing was changed, because ${title_of(one)} would equal another candidate. Remove it first`}];
+    changed.set(one.id, tried_entry(design));
   }
+  // Each keeps its letter, its name and its place.
+  const ids = [...changed.values()].map(one => one.id),
+    shown = changed.get(kept.shown?.id ?? '');
+  keep({
+    tried: kept.tried.filter(one => changed.has(one.id) || !ids.includes(one.id)).map(one => ({...one, ...changed.get(one.id)})),
+    pinned: changed.get(kept.pinned ?? '')?.id ?? kept.pinned,
+  });
+  if (shown) await open_design(shown.recipe, 'tried');
   return [];
 }
 
@@ -53,6 +64,7 @@ function candidate_card(one) {
     null,
     el('span', {class: 'letter'}, one.letter),
     name_field(`Name of design ${one.letter}`, () => one.id),
+    verbatim('small', null, comparison?.names[kept.tried.indexOf(one)] ?? ''),
     el('div', null, link('Open', open), link('Save the scenario', save), entrants().length > 1 && link('Remove', remove)),
   );
 }
@@ -65,7 +77,7 @@ function compare_view() {
   /** @param {Tried} model */
   async function share(model) {
     is_sharing = true;
-    const problems = await share_demands(model);
+    const problems = await undisturbed(() => share_demands(model), '#views');
     is_sharing = false;
     await change_tried({});
     show_errors(errors, problems);
@@ -73,7 +85,7 @@ function compare_view() {
   function sharing_offer() {
     if (new Set(entrants().map(one => one.product)).size > 1) return false;
     const buttons = entrants().map(one => action(title_of(one), () => share(one)));
-    return el('div', {class: 'buttons sharing'}, el('span', null, 'To get a recommendation, give all the load and the requirements of:'), buttons);
+    return el('div', {class: 'buttons sharing'}, el('span', null, 'To get a recommendation, give every candidate the load and the requirements of:'), buttons);
   }
   /** @param {Compared} compared */
   function show({answer, page, has_same_terms}) {
@@ -88,7 +100,7 @@ function compare_view() {
     );
   }
   async function update() {
-    const candidates = entrants().map(one => ({name: title_of(one), text: one.text})),
+    const candidates = entrants().map(one => ({name: title_of(one), text: one.text, assumed: still_assumed(one.recipe).map(value => value.words)})),
       wanted = JSON.stringify(candidates);
     if (kept.view !== 'compare' || kept.wanted || is_sharing || candidates.length === 0 || wanted === drawn) return;
     drawn = wanted;

@@ -1,5 +1,5 @@
 // All the work as one file. It has only inputs: figures and papers are calculated again when it is opened.
-import {candidates, is_example, longest_name} from './candidates.mjs';
+import {candidates, is_example} from './candidates.mjs';
 import {still_assumed} from './controls.mjs';
 import {requirements} from './requirements.mjs';
 
@@ -52,7 +52,6 @@ const are_texts = values => values.every(one => typeof one === 'string');
 const is_whole_design = ({letter, name = '', scenario, imported}) =>
   are_texts([letter, name, scenario]) &&
   /^[A-Z]{1,4}$/.test(letter) &&
-  name.length <= longest_name &&
   (!imported || (are_texts(imported.notes) && imported.assumed.every(one => are_texts([one.field, one.words]))));
 
 /**
@@ -93,7 +92,7 @@ async function open_work(text) {
   const tried = [];
   for (const {letter, name, scenario, imported} of work.designs) {
     /** @type {Answered<Design>} */
-    const {answer, errors} = await ask_design({text: scenario, imported, changes: []});
+    const {answer, errors} = await ask_design({text: scenario, imported, changes: []}, `Opening design ${tried.length + 1} of ${work.designs.length}`);
     if (!answer) return errors ? `its design ${letter} is wrong: ${errors[0].what}` : 'that was cancelled';
     if (tried.some(one => one.id === answer.id)) return `its design ${letter} is the same as an earlier one`;
     tried.push({...tried_entry(answer), letter, name});

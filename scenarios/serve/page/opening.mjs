@@ -13,7 +13,7 @@ const most_bytes = 8 << 20;
 async function open_text(text, origin) {
   await settle();
   if (is_saved_work(text)) {
-    const what = await open_work(text);
+    const what = await undisturbed(() => open_work(text), '#views');
     announce('answered', {origin, errors: what && [{what}]});
     return !what;
   }

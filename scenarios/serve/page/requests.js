@@ -40,3 +40,17 @@ async function ask(name, body, words) {
   if (running === own) running = null;
   return own.signal.aborted ? {cancelled: own.signal.reason} : result;
 }
+
+/**
+ * Does long work that another request would cancel. Until it ends, the tabs and `others` take no input.
+ * @type {<Result>(work: () => Promise<Result>, ...others: string[]) => Promise<Result>}
+ */
+async function undisturbed(work, ...others) {
+  const parts = document.querySelectorAll(['#tabs', '#files', ...others].join());
+  for (const part of parts) part.inert = true;
+  try {
+    return await work();
+  } finally {
+    for (const part of parts) part.inert = false;
+  }
+}

@@ -12,8 +12,9 @@ const session = new EventTarget(),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
 /** @type {Setup} */
 let setup; // The server's answer to `start`.
-let comparison = null, // Its answer to `compare`. Null if that is out of date.
-  under_way = null; // {wanted, done}
+/** @type {{names: string[]} | null} */
+let comparison = null; // Its answer to `compare`. Null if that is out of date.
+let under_way = null; // {wanted, done}
 
 const recipe_key = ({library, text, changes, imported}) => JSON.stringify([library, text, changes, imported]);
 
@@ -71,11 +72,11 @@ function with_earlier_values(values, fields = []) {
 
 // As ask(). The answer gets its `recipe`, whose text is the imported scenario, never a pasted file with its secrets.
 /** @param {Recipe} recipe */
-async function ask_design({library, text, changes, imported}) {
+async function ask_design({library, text, changes, imported}, words = 'Reading the design') {
   cancel_request();
   const known = known_designs.get(recipe_key({library, text, changes, imported}));
   if (known) return {answer: known};
-  const result = await ask('design', {library, text, changes}, 'Reading the design'),
+  const result = await ask('design', {library, text, changes}, words),
     {answer} = result;
   if (!answer) return result;
   answer.recipe = {...(library ? {library} : {text: answer.base, imported: imported ?? answer.imported}), changes: answer.changes};

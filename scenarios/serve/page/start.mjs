@@ -30,7 +30,7 @@ function start_view({paste, choose}) {
       {class: 'offers'},
       offer(
         'Plan a new cluster',
-        'Give your load and your targets. You get the cheapest design that meets them, and a decision paper.',
+        'Give your load and your targets. nines searches for the cheapest design that meets them, and writes a decision paper.',
         action('In a cloud', plan('cloud')),
         action('In own data centres', plan('own')),
       ),
