@@ -69,7 +69,7 @@ async function helm_values(page, user) {
   await user.fill('#design', {'Name of this design': 'Larger disks'});
   await ends_well(page, user, /^Recommended/);
   is(page, await texts(page, '.compared thead th'), ['What I have', 'Larger disks'], 'the candidates');
-  await shows(page, '.compared tr', /^Verdict✗ not supported/, /^Zone fails/);
+  await shows(page, '.compared tr', /^Verdict✗.*IOPS/, /^Zone fails/);
   await shows(page, '.compared .alarms li', /^Assumed for What I have and Larger disks.*the region eastus/);
 }
 
