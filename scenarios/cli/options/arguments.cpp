@@ -179,8 +179,6 @@ std::vector<std::string> Arguments::canonical_words() const {
 
 std::string Arguments::canonical() const { return shell_line(canonical_words()); }
 
-bool Arguments::has_typed(std::string_view option) const { return std::find(typed.begin(), typed.end(), option) != typed.end(); }
-
 bool Arguments::limits_replications() const {
   return std::any_of(settings.begin(), settings.end(), [](const Setting& setting) { return setting.path == "simulation.replications"; });
 }

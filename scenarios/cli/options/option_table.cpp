@@ -388,6 +388,9 @@ const std::vector<Option>& options() {
   return rows;
 }
 
+// It is here because nines.html reads requirements without arguments.cpp.
+bool Arguments::has_typed(std::string_view option) const { return std::find(typed.begin(), typed.end(), option) != typed.end(); }
+
 std::string_view long_name(const Option& option) {
   const std::string_view name = option.name;
   return name.substr(0, name.find(','));

@@ -41,7 +41,7 @@ Result<Drill> drill_of(const Scenario& scenario, Incident incident) {
   if (fault.duration < 5s || fault.duration > 1h)
     return fail(Place{}, "a drill lasts from 5 s to an hour, such as --for 5min");
   const world::Options world = world_of(scenario, incident);
-  const auto* leader = std::ranges::find(leader_places, fault.on.front(), &LeaderPlace::name);
+  const auto leader = std::ranges::find(leader_places, fault.on.front(), &LeaderPlace::name);
   Drill drill{.incident = {},
               .effect = failure::effect_of(fault, world.modes),
               .hits_leader = leader != leader_places.end()};
