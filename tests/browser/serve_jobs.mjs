@@ -58,6 +58,7 @@ async function helm_values(page, user) {
   await shows(page, '.deciding label', /^Disk size/, /^Disk type/);
   await shows(page, '.assumptions summary', /12 nodes/);
   await page.locator('.assumptions summary').click();
+  await page.evaluate(() => scrollTo(0, 0)); // Otherwise text may lie under the tabs.
   await check_layout(page);
   await check_accessibility(page);
   const [before] = await tiles(page);

@@ -17,6 +17,7 @@ export async function start_server(...options) {
 }
 
 // Errors on the console are failures, except those about a refused design or a missing token. So are requests to any other server or file.
+// Take no screenshot in Firefox: Playwright adds a style sheet for it, which the page's policy blocks with an error.
 export async function open_start(browser, url, {width = 1360, height = 900, theme = 'light', motion = 'reduce'} = {}) {
   const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: motion}),
     page = Object.assign(await context.newPage(), {title_of_test: `nines serve at ${width} pixels, ${theme}`}),
