@@ -87,8 +87,13 @@ bool requests_need_programs(const Evaluation& design, std::size_t cluster) {
                              [&](const services::Capability& one) { return one.cluster == cluster && one.load_share > 0; });
 }
 
-double succeeded_share(const Evaluation& design, std::size_t cluster) {
-  return design.metric(cluster, analysis::named::requests_succeeded).value_or(analysis::Metric{}).value.value_or(0);
+// The share of all requests that succeed only in the variant. It is 0 unless both have that figure.
+double gain_in_requests(const Evaluation& base, const Evaluation& variant, std::size_t cluster) {
+  const auto share_of = [&](const Evaluation& design) {
+    return design.metric(cluster, analysis::named::requests_succeeded).value_or(analysis::Metric{}).value;
+  };
+  const std::optional<double> before = share_of(base), after = share_of(variant);
+  return before && after ? *after - *before : 0;
 }
 
 // The part of calculated_failures() that would vanish with a failure mode.
@@ -153,6 +158,7 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
     lever.saved = before - charged_time_of(lever.design.scenario(), cluster).of(std::max(0.0, all - fewer));
   };
   std::vector<Lever> levers = possible_levers(variants, cluster, figures, source.catalogs());
+  std::erase_if(levers, [&](const Lever& lever) { return base.price() && !variants.extra_price(lever.design); });  // Its price is not known.
   for (Lever& lever : levers) {
     credit(lever, calculated - calculated_failures(lever.design, cluster));
     lever.price = 12 * variants.extra_price(lever.design).value_or(0);
@@ -169,7 +175,7 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
   };
   auto largest = best();
   for (; largest != levers.end() && !largest->is_checked; largest = best()) {
-    credit(*largest, succeeded_share(largest->design, cluster) - succeeded_share(base, cluster));
+    credit(*largest, gain_in_requests(base, largest->design, cluster));
     largest->is_checked = true;
   }
   if (largest == levers.end()) return {};

@@ -64,8 +64,15 @@ function deciding_part() {
  * What an import has made up, and the user has not replaced since.
  * @param {Recipe} recipe
  */
-const still_assumed = ({imported, changes}) =>
-  (imported?.assumed ?? []).filter(one => changes.every(change => change.field !== one.field));
+function still_assumed({imported, changes}) {
+  // A proposed change has a line PATH=VALUE for each of its keys.
+  const paths = changes.flatMap(one => (one.field === 'set' ? one.value.split('\n').map(line => line.split('=')[0]) : [])),
+    given = [...changes.map(one => one.field), ...paths, ...paths.map(path => `key:${path}`)],
+    moves_nodes = ['brokers', 'replicas', 'zones', 'regions'].some(field => given.includes(field));
+  return (imported?.assumed ?? [])
+    .filter(one => !given.includes(one.field))
+    .map(one => (moves_nodes && one.field.endsWith('.nodes') ? {...one, words: 'the number of nodes'} : one));
+}
 
 function assumed_part() {
   const group = control_group('assumed'),
