@@ -134,7 +134,7 @@ void set_product(Node& root, const Cluster& old, const ProfileEntry& entry, std:
     put(*load, is.counts_instances() ? "processInstances" : "appends", rate);
     if (old.load.is_assumed) put(*load, "assumed", rate);
   }
-  if (Node* load = tree::entry(&cluster, "load"); !is.in_sync && tree::entry(load, "consumerGroups") != nullptr) {
+  if (Node* load = tree::entry(&cluster, "load"); !is.has_topics() && tree::entry(load, "consumerGroups") != nullptr) {
     removed.push_back(old.path + ".load.consumerGroups");
     tree::erase(load, "consumerGroups");
   }
