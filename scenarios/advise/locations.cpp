@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/catalog/reader/clouds.hpp"
 #include "scenarios/catalog/reader/places.hpp"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/catalog/reader/clouds.hpp"

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/design.hpp"

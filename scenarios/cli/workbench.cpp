@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/offer.hpp"

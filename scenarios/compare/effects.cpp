@@ -4,6 +4,7 @@
 #include <string>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/compare/detail/design_signature.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"

@@ -6,6 +6,7 @@
 #include <span>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <fnmatch.h>
 
 #include "analysis/report/format.hpp"
@@ -55,11 +56,11 @@ constexpr std::array safety_checks{
     DefaultCheck{check_named::survival},
     DefaultCheck{check_named::spot},  // The first failure is the headline, so causes come before figures.
     DefaultCheck{check_named::disks},
+    DefaultCheck{"rpo.*", 10, 1},  // Lost data weigh more than failed requests.
+    DefaultCheck{lost_work, 10, 1},
     DefaultCheck{named::requests_succeeded, 10, 1 / minutes_a_year},
     DefaultCheck{every_capability, 25, 5 / minutes_a_year},
     DefaultCheck{check_named::load},
-    DefaultCheck{lost_work, 10, 1},
-    DefaultCheck{"rpo.*", 10, 1},
     DefaultCheck{"rto.*", 10, 30},
     DefaultCheck{check_named::alarms},
     DefaultCheck{check_named::expect},

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/compare/transition.hpp"
 #include "scenarios/text/release.hpp"

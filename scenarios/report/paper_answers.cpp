@@ -5,6 +5,7 @@
 #include <string>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/scorecard/total.hpp"

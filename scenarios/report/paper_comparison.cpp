@@ -1,5 +1,6 @@
 // The decision paper of a comparison: which design comes first, and why.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <iterator>

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/repairs.hpp"

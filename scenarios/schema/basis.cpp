@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"

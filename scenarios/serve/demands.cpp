@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"

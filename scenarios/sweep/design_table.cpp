@@ -10,6 +10,7 @@
 #include <span>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/layout.hpp"

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/detail/tie_break.hpp"

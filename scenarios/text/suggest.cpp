@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/text/decode.hpp"
 #include "scenarios/text/shortened.hpp"

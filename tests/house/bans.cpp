@@ -252,6 +252,8 @@ Findings ban_findings(const Tree& tree) {
     }
     if (!is_source(path)) continue;
     if (path.ends_with(".hpp") && text.find("#pragma once") == std::string::npos) findings.push_back({path, 1, "a header without #pragma once"});
+    if (code.find("fmt::join(") != std::string::npos && text.find("#include <fmt/ranges.h>") == std::string::npos)
+      findings.push_back({path, 1, "fmt::join needs <fmt/ranges.h> since fmt 11"});
     if (std::none_of(below_scenarios.begin(), below_scenarios.end(), [&file = path](const std::string& f) { return is_below(file, f); })) continue;
     for (Finding& f : global_findings(path, code)) findings.push_back(std::move(f));
     const auto header = tree.find(path.substr(0, path.size() - 4) + ".hpp");

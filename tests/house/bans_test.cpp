@@ -171,6 +171,11 @@ TEST(Bans, WhatIsOnlySaidIsNotDone) {
   EXPECT_EQ(found("sim/base/a.cpp", "const int n = 1'000'000; /* std::thread */ const char c = '\"'; const auto r = R\"(std::mutex)\";"), 0u);
 }
 
+TEST(Bans, JoinComesFromItsOwnHeader) {
+  EXPECT_EQ(found("scenarios/a.cpp", "#include <fmt/format.h>\nvoid f() { fmt::join(a, b); }"), 1u);
+  EXPECT_EQ(found("scenarios/a.cpp", "#include <fmt/ranges.h>\nvoid f() { fmt::join(a, b); }"), 0u);
+}
+
 TEST(Bans, AHeaderIsReadOnce) { EXPECT_EQ(found("sim/base/a.hpp", "struct A {};"), 1u); }
 
 }  // namespace bans_test

@@ -3,6 +3,7 @@
 #include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/helm/helm_file.hpp"

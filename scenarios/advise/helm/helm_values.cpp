@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm/helm_file.hpp"

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/schema/product_rules.hpp"
 #include "sim/base/characters.hpp"

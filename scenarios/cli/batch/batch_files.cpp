@@ -7,6 +7,7 @@
 #include <system_error>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/stats/text.hpp"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/advise/design.hpp"
 #include "scenarios/advise/detail/business.hpp"

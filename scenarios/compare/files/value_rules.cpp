@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/import/values.hpp"
 #include "scenarios/text/release.hpp"

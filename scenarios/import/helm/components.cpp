@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/import/size_texts.hpp"
 #include "scenarios/text/table.hpp"

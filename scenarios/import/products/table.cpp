@@ -5,6 +5,7 @@
 #include "scenarios/import/products/table.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/import/kubernetes/etcd_operators.hpp"
 #include "scenarios/import/kubernetes/rabbitmq_operator.hpp"

@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/import/products/data_folder.hpp"
 #include "scenarios/import/products/members.hpp"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/text/csv.hpp"
 #include "scenarios/text/quantity.hpp"

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/schema/logs/log_cells.hpp"

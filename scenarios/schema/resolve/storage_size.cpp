@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/schema/resolve/machines.hpp"

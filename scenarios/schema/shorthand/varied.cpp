@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/schema/documents/document.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"

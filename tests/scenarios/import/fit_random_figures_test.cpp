@@ -10,6 +10,7 @@
 #include <map>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/base/random.hpp"
 #include "tests/scenarios/fitted.hpp"
