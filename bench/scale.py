@@ -2,7 +2,7 @@
 
     python3 bench/scale.py                          # all cases
     python3 bench/scale.py size explain             # the cases whose names begin so
-    python3 bench/scale.py --against OTHER/nines    # each case next to itself in another build, to find what a change has slowed
+    python3 bench/scale.py --against OTHER/nines    # each case next to itself in another build, to find what a change has slowed or enlarged
 
 The speed of a shared machine can change twofold within seconds. So both programs run at the same time on one core, where they take turns every few
 milliseconds, and the faster one starts again until the slower one is done. Prints each ratio next to its bound, and ends with 1 if one is missed.
@@ -25,6 +25,7 @@ NINES = os.path.abspath(os.environ.get("NINES", os.path.join(HERE, "..", "build"
 HUNG_DISKS = "faults: {hang: {scope: node, effect: hung-disk, rate: 5/year, duration: 30min, source: assumption}}\n"
 SOLVE = "--method exact --jobs 1 --format json"
 SLOWER_THAN_OTHER_BUILD = 1.15  # The bound with --against.
+LARGER_THAN_OTHER_BUILD = 1.05  # The same for the peak memory.
 SIZES = (4, 5, 7, 10, 14, 20, 26, 33, 38, 44, 50, 64, 65, 80, 100, 130, 150, 200, 256, 300)
 
 # Disks are lost so often, and for so long, that the solver gives way to the simulation.
@@ -116,7 +117,7 @@ CASES = [
       for product, method in (("nats", "exact"), ("redpanda", "exact"), ("kafka", "auto"))),
     Case("advise-growth", f"{SHOP} --growth 40% --platform kubernetes,vm", 3, SHOP),
     Case("observed-million", f"{DRILL} 1000000.csv", 12, f"{DRILL} 100000.csv", most_mb=500),
-    Case("long-cuts", with_cuts("2days"), 3, with_cuts("1h")),
+    Case("long-cuts", with_cuts("2days"), 1.5, with_cuts("1h")),
 ]
 
 
@@ -197,6 +198,8 @@ def is_met(case: Case, other: str | None, rounds: int, folder: str) -> bool:
     if other:
         case = dataclasses.replace(case, reference=case.command, most=SLOWER_THAN_OTHER_BUILD)
     before, now = side_by_side([(other or NINES, case.reference), (NINES, case.command)], rounds, folder)
+    if other:
+        case = dataclasses.replace(case, most_mb=LARGER_THAN_OTHER_BUILD * before.peak_mb)
     met = now.seconds <= case.most * before.seconds and now.peak_mb <= case.most_mb
     line = f"{case.name}: {now.seconds:.2f} s against {before.seconds:.2f} s, {now.seconds / before.seconds:.3f} x its time (at most {case.most:.3f})"
     if math.isfinite(case.most_mb):

@@ -10,6 +10,15 @@ namespace {
 
 enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_defeat = 104, by_vote_round = 105, by_waiting = 107, by_redraw = 120 };
 
+// From the second block of a member's polls on, the later half of the waits mirrors the earlier half within their range (antithetic variates).
+// Each wait is still uniform, and any half block in a row is independent. But a block has a known length, so a long cut need not draw its waits.
+constexpr std::int64_t half_block = 128;
+constexpr std::uint64_t polls_in_block = 2 * half_block;
+
+constexpr bool is_mirrored(const Slot& draw) {
+  return (draw.block == by_campaign || draw.block == by_defeat) && draw.index >= polls_in_block && draw.index % polls_in_block >= half_block;
+}
+
 constexpr std::int64_t floor_div(std::int64_t a, std::int64_t b) { return a / b - ((a % b != 0 && (a < 0) != (b < 0)) ? 1 : 0); }
 
 Duration uniform_in(Duration low, Duration high, double u) {
@@ -38,9 +47,11 @@ std::int64_t Core::ticks_between(Instant from, Instant to) const {
 }
 
 Duration Core::draw_timeout(Slot draw) const {
-  if (profile_->timeout_law == TimeoutLaw::uniform)
-    return uniform_in(profile_->election_timeout, profile_->election_timeout_max, identity_.timeouts.uniform(draw));
-  return profile_->election_timeout;
+  const Duration least = profile_->election_timeout, most = profile_->election_timeout_max;
+  if (profile_->timeout_law != TimeoutLaw::uniform) return least;
+  if (profile_->pre_vote == PreVote::off || !is_mirrored(draw)) return uniform_in(least, most, identity_.timeouts.uniform(draw));
+  draw.index -= half_block;
+  return least + most - uniform_in(least, most, identity_.timeouts.uniform(draw));
 }
 
 void Core::choose_timeout(Slot draw) {
@@ -164,8 +175,17 @@ bool Core::polls_at_random() const {
 
 // What start_pre_vote() leaves behind once the next poll has overwritten the votes.
 void Core::skip_polls(Instant limit) {
+  // At least one poll is left, which sets last_contact_.
+  const auto skip_blocks_from = [&](std::uint64_t poll) {
+    if (poll == 0 || poll % polls_in_block != 0) return;
+    const Duration block = half_block * (profile_->election_timeout + profile_->election_timeout_max + 2 * profile_->pre_vote_timeout);
+    const std::int64_t blocks = std::max<std::int64_t>(0, (limit - deadline_ - profile_->election_timeout_max) / block);
+    attempt_ += static_cast<std::uint64_t>(blocks) * polls_in_block;
+    deadline_ += blocks * block;
+  };
   if (profile_->pre_vote_timeout == 0ns) {
     while (deadline_ <= limit) {
+      skip_blocks_from(attempt_ + 1);
       last_contact_ = deadline_;
       deadline_ += draw_timeout({term_, ++attempt_, by_campaign});
     }
@@ -173,6 +193,7 @@ void Core::skip_polls(Instant limit) {
   }
   // Between two polls, the member waits as a follower.
   for (;;) {
+    skip_blocks_from(attempt_);
     const Duration wait = draw_timeout({term_, attempt_, by_defeat});
     if (deadline_ + wait > limit) return;
     ++attempt_;

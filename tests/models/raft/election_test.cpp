@@ -439,5 +439,47 @@ TEST(RaftHandOver, AnOldLeadersWordIsIgnored) {
   EXPECT_EQ(replica->role(), Role::follower);
 }
 
+// --- Polls that nobody answers ---
+
+Profile polling(Duration pre_vote_timeout) {
+  Profile p = raft_paper();
+  p.pre_vote = PreVote::freshness;
+  p.pre_vote_timeout = pre_vote_timeout;
+  return p;
+}
+
+TEST(RaftElection, SkippedPollsEndWhereSimulatedOnesDo) {
+  for (const Duration pre_vote_timeout : {0ms, 170ms}) {
+    Replica replica(polling(pre_vote_timeout));
+    replica.times_out();
+    const Core first = *replica;
+    Core in_steps = first;
+    for (int step = 0; step < 3000; ++step) {
+      replica.times_out();
+      if (!replica->polls_at_random()) continue;
+      Core at_once = first;
+      Core& skipping = step % 701 == 1 ? in_steps : at_once;
+      skipping.skip_polls(replica.now());
+      ASSERT_EQ(skipping.deadline(), replica->deadline()) << "step " << step;
+    }
+  }
+}
+
+// Whether votes split after a cut depends on this. Independent members are that close in 93 of 1,000 cuts; a false alarm has a chance below 1e-5.
+TEST(RaftElection, MembersThatWereCutOffTogetherDoNotPollInStep) {
+  int close = 0;
+  for (std::uint64_t cut = 0; cut < 1000; ++cut) {
+    const auto next_poll = [&](std::uint64_t seed) {
+      Replica replica(polling(0ms), 3, 3, seed);
+      replica.times_out();
+      Core core = *replica;
+      core.skip_polls(Instant{} + 48h + static_cast<int>(cut) * 1s);
+      return core.deadline();
+    };
+    close += std::chrono::abs(next_poll(2 * cut) - next_poll(2 * cut + 1)) < 12ms ? 1 : 0;
+  }
+  EXPECT_NEAR(close, 93, 42);
+}
+
 }  // namespace election_test
 }  // namespace nines::raft
