@@ -7,6 +7,7 @@
 #include <vector>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/exact/gaps.hpp"
 #include "analysis/exact/kind.hpp"
@@ -62,24 +63,43 @@ struct Pilot {
   std::size_t bytes() const { return bytes_of(lives.excess); }
 };
 
+// The worlds of a kind's sampled runs. They are large, so they are only kept once a second point needs them.
+struct SampledWorlds {
+  std::vector<std::unique_ptr<const analysis::GapSampler::Rest>> rests;
+
+  std::size_t bytes() const {
+    std::size_t sum = 0;
+    for (const auto& rest : rests) sum += rest->bytes();
+    return sum;
+  }
+};
+
 // The data that all points of a kind share.
 struct SharedKind {
   Structure structure;
   analysis::GapSampler sampler;
   analysis::Lives lives;
+  bool has_wide_runs;  // Some lives simulate the whole cluster beside a window.
   double election_s = 0;
 
   SharedKind(const world::Options& world, const std::vector<std::size_t>& empty_waits, analysis::GapSampler its_sampler, const Pilot& pilot, int jobs)
       : structure(*analysis::unchecked_model_of(world, empty_waits)),
         sampler(std::move(its_sampler)),
         lives(analysis::live_after(pilot.lives, sampler, GapLives::least(world, sampler), on_threads(jobs))),
+        has_wide_runs(std::ranges::any_of(lives.rests, [](const auto& rest) { return rest->whole != nullptr; })),
         election_s(seconds(analysis::RepairTimes(world).election())) {}
 
-  std::size_t bytes() const {
-    std::size_t sum = structure.bytes();
-    for (std::size_t i = 0; i < lives.excess.size(); ++i) sum += bytes_of(lives.excess[i]) + lives.rests[i]->bytes();
-    return sum;
+  std::shared_ptr<const SampledWorlds> take_worlds() { return std::make_shared<const SampledWorlds>(SampledWorlds{std::exchange(lives.rests, {})}); }
+
+  // The same worlds again. They do not depend on the faults that are measured in them, but the whole cluster is only simulated for a wide fault.
+  std::shared_ptr<const SampledWorlds> simulate_worlds() const {
+    const auto times = has_wide_runs ? lives.times : std::vector<std::uint32_t>(lives.times.size());
+    auto worlds = std::make_shared<SampledWorlds>();
+    for (std::size_t life = 0; life < lives.excess.size(); ++life) sampler.life(life, times, &worlds->rests.emplace_back());
+    return worlds;
   }
+
+  std::size_t bytes() const { return structure.bytes() + bytes_of(lives.excess); }
 };
 
 // The gaps that faults of one mode cause, measured again in the sampled runs of a kind because a point has other durations for that mode. The indices
@@ -146,6 +166,7 @@ struct SharedWork::Memory {
   std::vector<failure::Mode> base;
   std::optional<std::uint64_t> common_seed;
   Memo<SharedKind> kinds;
+  Memo<SampledWorlds> sampled_worlds;
   Memo<Pilot> pilots;
   Memo<Struck> struck;
   Memo<analysis::Draws> draws;
@@ -166,10 +187,10 @@ struct SharedWork::Memory {
     return pilots.get(name, [&] { return std::make_shared<const Pilot>(Pilot{analysis::pilot_of(sampler, on_threads(jobs))}); });
   }
 
-  static std::shared_ptr<const Struck> strike(const SharedKind& kind, std::size_t m, const failure::Mode& fault) {
+  static std::shared_ptr<const Struck> strike(const SharedKind& kind, const SampledWorlds& sampled, std::size_t m, const failure::Mode& fault) {
     Struck struck;
-    for (std::size_t life = 0; life < kind.lives.rests.size(); ++life)
-      struck.excess.push_back(kind.sampler.again(*kind.lives.rests[life], life, m, kind.lives.times[m], fault));
+    for (std::size_t life = 0; life < sampled.rests.size(); ++life)
+      struck.excess.push_back(kind.sampler.again(*sampled.rests[life], life, m, kind.lives.times[m], fault));
     return std::make_shared<const Struck>(std::move(struck));
   }
 
@@ -177,12 +198,15 @@ struct SharedWork::Memory {
     const LivedUnder lived = lived_under(world, analysis::canonical(world.modes, base), base);
     const std::string name = kind_content(world, lived.modes, seed);
     const std::vector<std::size_t> empty_waits = analysis::clusters_with_empty_waits(world);
+    std::shared_ptr<const SampledWorlds> sampled;
     const auto kind = kinds.get(fmt::format("{}{}", name, fmt::join(empty_waits, " ")), [&] {
       world::Options options = world;
       options.modes = lived.modes;
       analysis::GapSampler sampler(std::make_shared<const world::Plan>(options), seed);
       const auto pilot = pilot_of(name, sampler, jobs);
-      return std::make_shared<const SharedKind>(options, empty_waits, std::move(sampler), *pilot, jobs);
+      auto made = std::make_shared<SharedKind>(options, empty_waits, std::move(sampler), *pilot, jobs);
+      sampled = made->take_worlds();
+      return made;
     });
     const std::vector<analysis::Dual> laws = analysis::laws_of(kind->structure.model(), world.modes);
     std::vector<analysis::QuorumAnswer> solved;
@@ -193,7 +217,10 @@ struct SharedWork::Memory {
     for (const std::size_t m : lived.strike) {
       std::vector<failure::Mode> modes = lived.modes;
       modes[m].duration = world.modes[m].duration;
-      const auto own = struck.get(analysis::content_of(world, modes) + name, [&] { return strike(*kind, m, modes[m]); });
+      const auto own = struck.get(analysis::content_of(world, modes) + name, [&] {
+        if (!sampled) sampled = sampled_worlds.get(name, [&] { return kind->simulate_worlds(); });
+        return strike(*kind, *sampled, m, modes[m]);
+      });
       for (std::size_t life = 0; life < changed.size(); ++life)
         std::copy(own->excess[life].begin(), own->excess[life].end(), changed[life].begin() + static_cast<std::ptrdiff_t>(m * world.clusters.size()));
     }
@@ -213,9 +240,10 @@ struct SharedWork::Memory {
 };
 
 SharedWork::SharedWork(std::vector<failure::Mode> base, std::optional<std::uint64_t> seed, std::size_t memory_bytes)
-    : memory_(new Memory{std::move(base), seed, Memo<SharedKind>(memory_bytes / 2), Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32),
-                         Memo<analysis::Draws>(memory_bytes / 128), Memo<PackedWorld>(5 * (memory_bytes / 32)), Memo<PackedWorld::Texts>(memory_bytes / 128),
-                         Memo<Carried>(memory_bytes / 16), Memo<KeptRecord>(6 * (memory_bytes / 32)), Memo<FaultImpacts>(memory_bytes / 32)}) {}
+    : memory_(new Memory{std::move(base), seed, Memo<SharedKind>(memory_bytes / 8), Memo<SampledWorlds>(3 * (memory_bytes / 8)),
+                         Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32), Memo<analysis::Draws>(memory_bytes / 128),
+                         Memo<PackedWorld>(5 * (memory_bytes / 32)), Memo<PackedWorld::Texts>(memory_bytes / 128), Memo<Carried>(memory_bytes / 16),
+                         Memo<KeptRecord>(6 * (memory_bytes / 32)), Memo<FaultImpacts>(memory_bytes / 32)}) {}
 
 SharedWork::~SharedWork() = default;
 

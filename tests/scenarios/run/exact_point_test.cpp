@@ -90,6 +90,7 @@ TEST(ExactPoints, FaultsThatLastOtherwiseStrikeAgainInTheSameLives) {
   EXPECT_GT(*after.low, *before.high);
   EXPECT_LT(*after.low, *alone.high);
   EXPECT_GT(*after.high, *alone.low);
+  EXPECT_EQ(downtime_of(ExactPoints(to_world(usual), 7), longer), after) << "the first point has the worlds that a later one simulates again";
 }
 
 TEST(ExactPoints, WhatTheExactMethodCannotExpressIsAnError) {
