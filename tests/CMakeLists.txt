@@ -25,6 +25,16 @@ if(TARGET nines_mpi)
 endif()
 file(STRINGS extra.txt extra_programs REGEX "^tests_")
 
+# The tests use the first Python that has the modules of scenarios/packages.txt: Debian's, or one in the PATH, such as that of a conda environment.
+function(nines_has_modules result python)
+  execute_process(COMMAND ${python} -c "import importlib.util as u; assert u.find_spec('xarray')" RESULT_VARIABLE failed ERROR_QUIET)
+  if(failed)
+    set(${result} FALSE PARENT_SCOPE)
+  endif()
+endfunction()
+find_program(PYTHON python3 HINTS /usr/bin VALIDATOR nines_has_modules NO_CACHE)
+find_program(PYTHON python3 HINTS /usr/bin NO_CACHE)
+
 # The time limit of a test, in seconds.
 set(properties TIMEOUT 1200)
 if(NINES_LONG_TESTS)
@@ -46,7 +56,8 @@ function(nines_test_program name files)
   if(tests_support IN_LIST ARGN AND NOT NINES_SANITIZE STREQUAL "thread")
     nines_fast_first(${name})
   endif()
-  gtest_discover_tests(${name} TEST_PREFIX "${prefix}" DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60 PROPERTIES ${properties})
+  gtest_discover_tests(${name} TEST_PREFIX "${prefix}" DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
+                       PROPERTIES ${properties} ENVIRONMENT PYTHON=${PYTHON})
   add_dependencies(tests ${name})
   if(NOT name IN_LIST extra_programs)
     add_dependencies(tests_usual ${name})
@@ -139,14 +150,11 @@ target_link_libraries(models_raft_planted PUBLIC sim_kernel models_quorum scenar
 nines_tests(planted models_raft_planted)
 
 # Test scripts. A script exits with 77 if something that it needs is missing; the test then counts as skipped.
-find_program(PYTHON python3 PATHS /usr/bin NO_DEFAULT_PATH)   # Debian's python3: scenarios/packages.txt lists modules for it.
-if(NOT PYTHON)
-  find_program(PYTHON python3)
-endif()
+set(environment PYTHON=${PYTHON} PYTHONDONTWRITEBYTECODE=1 NINES=${PROJECT_BINARY_DIR}/nines NINES_SOURCE_DIR=${PROJECT_SOURCE_DIR}
+    NINES_BINARY_DIR=${PROJECT_BINARY_DIR})
 function(nines_script name)
   add_test(NAME ${name} COMMAND ${ARGN} WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
-  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200
-                       ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;NINES=${PROJECT_BINARY_DIR}/nines;NINES_SOURCE_DIR=${PROJECT_SOURCE_DIR};NINES_BINARY_DIR=${PROJECT_BINARY_DIR}")
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200 ENVIRONMENT "${environment}")
 endfunction()
 file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.py *_test.sh)
 foreach(script ${scripts})

@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <sys/wait.h>
-
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -11,8 +9,8 @@
 
 #include "analysis/stats/summary.hpp"
 #include "tests/analysis/export/folder.hpp"
+#include "tests/analysis/export/python.hpp"
 #include "tests/analysis/worlds.hpp"
-#include "tests/support/source_path.hpp"
 
 namespace nines::analysis {
 namespace run_file_test {
@@ -61,15 +59,8 @@ void write(const std::string& path, const std::vector<world::Record>& records) {
   ASSERT_TRUE(done) << done.error()[0].what;
 }
 
-// The distribution's Python has the modules; another one may come first in the path.
-int python(const std::string& script, const std::string& arguments) {
-  const std::string interpreter = std::filesystem::exists("/usr/bin/python3") ? "/usr/bin/python3" : "python3";
-  const int status = std::system((interpreter + " '" + source_path("tests/analysis/export/") + script + "' " + arguments).c_str());
-  return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-}
-
 void expect_opens(const std::string& path, std::size_t replications, std::size_t outages) {
-  const int code = python("opens.py", "'" + path + "' " + std::to_string(replications) + ' ' + std::to_string(outages));
+  const int code = test::run_python("opens.py", "'" + path + "' " + std::to_string(replications) + ' ' + std::to_string(outages));
   if (code == 77) GTEST_SKIP() << "python3 with xarray, h5netcdf, netCDF4 and h5py is not installed";
   EXPECT_EQ(code, 0);
 }
@@ -139,7 +130,7 @@ TEST(RunFile, SaysWhatPeopleDidAndWhatUsersMissed) {
   file->add(record);
   const Result<void> done = file->finish(provenance(), {});
   ASSERT_TRUE(done) << done.error()[0].what;
-  const int code = python("opens_people.py", "'" + path + "'");
+  const int code = test::run_python("opens_people.py", "'" + path + "'");
   if (code == 77) GTEST_SKIP() << "python3 with xarray is not installed";
   EXPECT_EQ(code, 0);
 }

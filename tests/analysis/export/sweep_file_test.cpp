@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include <sys/resource.h>
-#include <sys/wait.h>
 
 #include <cerrno>
 #include <csignal>
@@ -14,9 +13,9 @@
 
 #include "sim/base/check.hpp"
 #include "tests/analysis/export/folder.hpp"
+#include "tests/analysis/export/python.hpp"
 #include "tests/analysis/export/sweeps.hpp"
 #include "tests/support/seeds.hpp"
-#include "tests/support/source_path.hpp"
 
 namespace nines::analysis {
 namespace sweep_file_test {
@@ -46,9 +45,7 @@ std::string why_not(const SweepShape& shape) {
 TEST(SweepFile, OpensInANotebookWithAnAxisADimension) {
   const Folder folder;
   ASSERT_TRUE(write(folder / "sweep.h5", small_sweep()));
-  const std::string interpreter = std::filesystem::exists("/usr/bin/python3") ? "/usr/bin/python3" : "python3";
-  const int status = std::system((interpreter + " '" + source_path("tests/analysis/export/opens_sweep.py") + "' '" + (folder / "sweep.h5") + "'").c_str());
-  const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  const int code = test::run_python("opens_sweep.py", "'" + (folder / "sweep.h5") + "'");
   if (code == 77) GTEST_SKIP() << "what reads HDF5 is not installed";
   EXPECT_EQ(code, 0);
 }

@@ -2,15 +2,13 @@
 
 #include <gtest/gtest.h>
 
-#include <sys/wait.h>
-
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 
 #include "tests/analysis/export/folder.hpp"
-#include "tests/support/source_path.hpp"
+#include "tests/analysis/export/python.hpp"
 
 namespace nines::analysis {
 namespace timeline_file_test {
@@ -79,10 +77,7 @@ std::string bytes(const std::string& path) {
 TEST(TimelineFile, OpensInANotebookWithNamesAndUnits) {
   const Folder folder;
   write(folder / "incident.h5");
-  const std::string interpreter = std::filesystem::exists("/usr/bin/python3") ? "/usr/bin/python3" : "python3";
-  const int status =
-      std::system((interpreter + " '" + source_path("tests/analysis/export/opens_timeline.py") + "' '" + (folder / "incident.h5") + "'").c_str());
-  const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  const int code = test::run_python("opens_timeline.py", "'" + (folder / "incident.h5") + "'");
   if (code == 77) GTEST_SKIP() << "python3 with xarray, h5netcdf, netCDF4 and h5py is not installed";
   EXPECT_EQ(code, 0);
 }

@@ -12,7 +12,7 @@ says out "the cheapest"
 "$NINES" compare priced.yaml larger.yaml --replications 60 --format json -q >one
 "$NINES" compare priced.yaml larger.yaml --replications 60 --format json -q --jobs 1 >two
 cmp -s one two || fail "an answer that depends on the number of threads"
-/usr/bin/python3 - <<'PY' || fail "the price of a minute does not follow from cost and downtime"
+python3 - <<'PY' || fail "the price of a minute does not follow from cost and downtime"
 import json
 book = json.load(open("one"))
 price = {row["scenario"]: row for row in book["price"]["rows"]}

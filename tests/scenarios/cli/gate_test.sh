@@ -2,7 +2,7 @@
 # nines run and nines compare --gate in continuous integration: formats, exit codes, and the lines of the scenario that annotations point to.
 . "$(dirname "$0")/common.sh"
 
-xml() { /usr/bin/python3 -c 'import sys, xml.etree.ElementTree as e; e.parse(sys.argv[1])' "$1" || fail "$1 is no XML"; }
+xml() { python3 -c 'import sys, xml.etree.ElementTree as e; e.parse(sys.argv[1])' "$1" || fail "$1 is no XML"; }
 begins() { case $(head -n 1 out) in "$1"*) ;; *) fail "the answer does not begin with '$1'" ;; esac; }
 
 sed 's/^catalogs:.*/catalogs: {faults: none, prices: aws}/; s/regions: .*/regions: [{name: us-east-1, zones: [a, b, c]}]/; s#zones: r/\*#zones: us-east-1/*#; s/load: none/load: {appends: 10\/s}/' small.yaml >base.yaml
@@ -59,7 +59,7 @@ says out "; see worse.yaml:8"
 expect 5 "the same for a report of tests" "$NINES" compare base.yaml worse.yaml --gate -q --format junit -o gate.json
 xml out
 says out 'file="worse.yaml" line="8"'
-/usr/bin/python3 - <<'PY' || fail "the JSON of a gate"
+python3 - <<'PY' || fail "the JSON of a gate"
 import json
 book = json.load(open("gate.json"))
 gates = {row["gate"].split()[0]: row for row in book["gates"]["rows"]}
@@ -128,7 +128,7 @@ expect 5 "two results and an outage that neither met" "$NINES" compare --full bu
 says out "quorums exact, the rest paired"
 # A result without the metric of lost data must not count as a design that loses no data.
 sed 's/effect: stop/effect: replace/' base.yaml >loses.yaml
-"$NINES" run loses.yaml --method exact --relative-error 30% -q --format json | /usr/bin/python3 -c '
+"$NINES" run loses.yaml --method exact --relative-error 30% -q --format json | python3 -c '
 import json, sys
 answer = json.load(sys.stdin)
 del answer["metrics"]["data_loss.per_year"]
@@ -139,7 +139,7 @@ expect 8 "no result" sh -c "printf '\\211HDF\\r\\n\\032\\n' >broken.h5; \"$NINES
 expect 8 "an answer cut short" sh -c "head -c 300 base.json >cut.json; \"$NINES\" compare cut.json base.yaml -q"
 
 # nines run repeats a run from its result file.
-fingerprint() { "$NINES" run "$@" -q --format json | /usr/bin/python3 -c 'import json, sys; print(json.load(sys.stdin)["fingerprint"])'; }
+fingerprint() { "$NINES" run "$@" -q --format json | python3 -c 'import json, sys; print(json.load(sys.stdin)["fingerprint"])'; }
 "$NINES" run base.yaml -q --seed 7 --replications 12 --set cluster.partitions=5 --set 'metadata.question=Whose "question"? It'"'"'s mine.' -o seven.h5 >out
 want=$(fingerprint base.yaml --seed 7 --replications 12 --set cluster.partitions=5)
 [ "$(fingerprint seven.h5)" = "$want" ] || fail "a run from its result has another fingerprint"

@@ -40,7 +40,7 @@ expect 4 "the same for GitHub" "$NINES" sweep two.yaml --format github -q
 says out "::error file=two.yaml,line=11,"
 says out "fails at 3 of 3 points"
 expect 4 "the same as a report of tests" "$NINES" sweep two.yaml --format junit -q
-/usr/bin/python3 -c "
+python3 -c "
 import xml.etree.ElementTree as tree
 suite = tree.parse('out').getroot()
 assert len(suite.findall('.//failure')) == 2, tree.tostring(suite)
@@ -63,7 +63,7 @@ YAML
 expect 0 "the same line twice" "$NINES" sweep twice.yaml -q --method exact --format junit
 says out "passes at 3 points"
 expect 0 "numbers in JSON" "$NINES" sweep twice.yaml -q --method exact --format json
-/usr/bin/python3 -c "
+python3 -c "
 import json
 assert sorted(row['cluster.partitions'] for row in json.load(open('out'))['best']['rows']) == [1, 2, 3]
 " || fail "a number became text"
