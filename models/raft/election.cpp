@@ -11,9 +11,17 @@ namespace {
 enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_defeat = 104, by_vote_round = 105, by_waiting = 107, by_redraw = 120 };
 
 // From the second block of a member's polls on, the later half of the waits mirrors the earlier half within their range (antithetic variates).
-// Each wait is still uniform, and any half block in a row is independent. But a block has a known length, so a long cut need not draw its waits.
+// Each wait is still uniform, and any 128 consecutive waits are independent. But a block has a known length, so a long cut need not draw its waits.
 constexpr std::int64_t half_block = 128;
 constexpr std::uint64_t polls_in_block = 2 * half_block;
+
+// The mean time between two polls, doubled so that it is exact.
+Duration two_poll_intervals(const Profile& profile) { return profile.election_timeout + profile.election_timeout_max + 2 * profile.pre_vote_timeout; }
+
+// Whole blocks do not move members apart. So the waits of the other polls must do that, and need a range of a seventh of the interval or more.
+bool polls_in_blocks(const Profile& profile) {
+  return profile.pre_vote != PreVote::off && 14 * (profile.election_timeout_max - profile.election_timeout) >= two_poll_intervals(profile);
+}
 
 constexpr bool is_mirrored(const Slot& draw) {
   return (draw.block == by_campaign || draw.block == by_defeat) && draw.index >= polls_in_block && draw.index % polls_in_block >= half_block;
@@ -49,7 +57,7 @@ std::int64_t Core::ticks_between(Instant from, Instant to) const {
 Duration Core::draw_timeout(Slot draw) const {
   const Duration least = profile_->election_timeout, most = profile_->election_timeout_max;
   if (profile_->timeout_law != TimeoutLaw::uniform) return least;
-  if (profile_->pre_vote == PreVote::off || !is_mirrored(draw)) return uniform_in(least, most, identity_.timeouts.uniform(draw));
+  if (!is_mirrored(draw) || !polls_in_blocks(*profile_)) return uniform_in(least, most, identity_.timeouts.uniform(draw));
   draw.index -= half_block;
   return least + most - uniform_in(least, most, identity_.timeouts.uniform(draw));
 }
@@ -177,8 +185,8 @@ bool Core::polls_at_random() const {
 void Core::skip_polls(Instant limit) {
   // At least one poll is left, which sets last_contact_.
   const auto skip_blocks_from = [&](std::uint64_t poll) {
-    if (poll == 0 || poll % polls_in_block != 0) return;
-    const Duration block = half_block * (profile_->election_timeout + profile_->election_timeout_max + 2 * profile_->pre_vote_timeout);
+    if (poll == 0 || poll % polls_in_block != 0 || !polls_in_blocks(*profile_)) return;
+    const Duration block = half_block * two_poll_intervals(*profile_);
     const std::int64_t blocks = std::max<std::int64_t>(0, (limit - deadline_ - profile_->election_timeout_max) / block);
     attempt_ += static_cast<std::uint64_t>(blocks) * polls_in_block;
     deadline_ += blocks * block;

@@ -465,20 +465,28 @@ TEST(RaftElection, SkippedPollsEndWhereSimulatedOnesDo) {
   }
 }
 
-// Whether votes split after a cut depends on this. Independent members are that close in 93 of 1,000 cuts; a false alarm has a chance below 1e-5.
-TEST(RaftElection, MembersThatWereCutOffTogetherDoNotPollInStep) {
+// How many of the cuts end with the next polls of two members within 12 ms. Whether votes split after a cut depends on this.
+int close_polls(const Profile& profile, Duration length, std::uint64_t cuts) {
   int close = 0;
-  for (std::uint64_t cut = 0; cut < 1000; ++cut) {
+  for (std::uint64_t cut = 0; cut < cuts; ++cut) {
     const auto next_poll = [&](std::uint64_t seed) {
-      Replica replica(polling(0ms), 3, 3, seed);
+      Replica replica(profile, 3, 3, seed);
       replica.times_out();
       Core core = *replica;
-      core.skip_polls(Instant{} + 48h + static_cast<int>(cut) * 1s);
+      core.skip_polls(Instant{} + length + static_cast<int>(cut) * 1s);
       return core.deadline();
     };
     close += std::chrono::abs(next_poll(2 * cut) - next_poll(2 * cut + 1)) < 12ms ? 1 : 0;
   }
-  EXPECT_NEAR(close, 93, 42);
+  return close;
+}
+
+// The expected counts are those of independent members. A false alarm has a chance below 1e-4.
+TEST(RaftElection, MembersThatWereCutOffTogetherDoNotPollInStep) {
+  EXPECT_NEAR(close_polls(polling(0ms), 48h, 1000), 93, 42);
+  Profile narrow = polling(0ms);
+  narrow.election_timeout_max = narrow.election_timeout + 3ms;
+  EXPECT_NEAR(close_polls(narrow, 1h, 100), 15, 15);
 }
 
 }  // namespace election_test
