@@ -79,7 +79,8 @@ struct SharedKind {
   Structure structure;
   analysis::GapSampler sampler;
   analysis::Lives lives;
-  bool has_wide_runs;  // Some lives simulate the whole cluster beside a window.
+  bool has_wide_runs;         // Some sampled runs simulate the whole cluster in addition to a window.
+  std::size_t sampler_bytes;  // Estimated as the size of one sampled world.
   double election_s = 0;
 
   SharedKind(const world::Options& world, const std::vector<std::size_t>& empty_waits, analysis::GapSampler its_sampler, const Pilot& pilot, int jobs)
@@ -87,6 +88,7 @@ struct SharedKind {
         sampler(std::move(its_sampler)),
         lives(analysis::live_after(pilot.lives, sampler, GapLives::least(world, sampler), on_threads(jobs))),
         has_wide_runs(std::ranges::any_of(lives.rests, [](const auto& rest) { return rest->whole != nullptr; })),
+        sampler_bytes(lives.rests.front()->bytes()),
         election_s(seconds(analysis::RepairTimes(world).election())) {}
 
   std::shared_ptr<const SampledWorlds> take_worlds() { return std::make_shared<const SampledWorlds>(SampledWorlds{std::exchange(lives.rests, {})}); }
@@ -99,7 +101,7 @@ struct SharedKind {
     return worlds;
   }
 
-  std::size_t bytes() const { return structure.bytes() + bytes_of(lives.excess); }
+  std::size_t bytes() const { return structure.bytes() + sampler_bytes + bytes_of(lives.excess); }
 };
 
 // The gaps that faults of one mode cause, measured again in the sampled runs of a kind because a point has other durations for that mode. The indices
