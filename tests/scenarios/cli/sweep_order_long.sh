@@ -1,6 +1,7 @@
 #!/bin/sh
 # The figures of a solved point do not depend on the point before it. The first point samples the worlds,
 # and the second simulates them again. So large a cluster has windows, and a zone's fault needs all of it.
+# shellcheck source=tests/scenarios/cli/common.sh
 . "$(dirname "$0")/common.sh"
 
 for durations in 1s,1h 1h,1s; do
