@@ -20,7 +20,7 @@ SHORT_GAPS_S = 0.25  # How much the quantiles of gaps below a second may differ.
 SIMULATED_TRIALS = """faults:
   kill: {scope: broker, effect: stop, rate: 8/day, duration: 1min, source: assumption}
   pause: {scope: broker, effect: pause, rate: 8/day, duration: 1min, source: assumption}
-simulation: {years: 0.35, replications: 1}
+simulation: {years: 1.75, replications: 1}
 """
 FAULT_OF_EVENT = {0: "kill", 2: "pause"}  # By the column broker_events/what of a result.
 QUORUM = 1  # In the column outages/phase.
@@ -82,7 +82,7 @@ def quorum_table(products: dict[Product, list[Recording]]) -> Table:
 
 
 def simulated_trials(nines: str, product: Product) -> dict[str, list[float]]:
-    """About 1000 failovers of one group for each kind of fault: the outages that begin with a fault and in which the quorum stays."""
+    """About 5000 failovers of one group for each kind of fault: the outages that begin with a fault and in which the quorum stays."""
     text = scenario.head(dataclasses.replace(product, nodes=3, groups=1), "How long is a failover?") + SIMULATED_TRIALS
     result = scenario.simulate(nines, text, {"outages": ["start", "end", "phase"], "broker_events": ["at", "what"]})
     faults = {at: FAULT_OF_EVENT.get(what) for at, what in result["broker_events"]}
