@@ -74,9 +74,9 @@ def partitioned(product: str, brokers: int, partitions: int, method: str) -> str
     return f"run {product}-three-zones --set brokers={brokers} --set partitions={partitions} --method {method} --jobs 1"
 
 
-def with_cuts(length: str) -> str:
+def with_cuts(product: str, length: str) -> str:
     fault = {"scope": "node", "effect": "cut", "rate": "5/year", "duration": length, "source": "assumption"}
-    return "run kafka-three-zones --replications 10 --jobs 1 --set faults.own=" + json.dumps(fault, separators=(",", ":"))
+    return f"run {product}-three-zones --replications 10 --jobs 1 --set faults.own=" + json.dumps(fault, separators=(",", ":"))
 
 
 def kafka(retention: str) -> str:
@@ -117,7 +117,7 @@ CASES = [
       for product, method in (("nats", "exact"), ("redpanda", "exact"), ("kafka", "auto"))),
     Case("advise-growth", f"{SHOP} --growth 40% --platform kubernetes,vm", 3, SHOP),
     Case("observed-million", f"{DRILL} 1000000.csv", 12, f"{DRILL} 100000.csv", most_mb=500),
-    Case("long-cuts", with_cuts("2days"), 1.5, with_cuts("1h")),
+    *(Case(f"long-cuts-{product}", with_cuts(product, "2days"), 1.5, with_cuts(product, "1h")) for product in ("kafka", "nats")),
 ]
 
 
