@@ -12,15 +12,18 @@ enum Campaigning : std::uint32_t { by_vote = 100, by_campaign = 101, by_defeat =
 
 // From the second block of a member's polls on, the later half of the waits mirrors the earlier half within their range (antithetic variates).
 // Each wait is still uniform, and any 128 consecutive waits are independent. But a block has a known length, so a long cut need not draw its waits.
+// Without pre-votes, the polls are the campaigns themselves.
 constexpr std::int64_t half_block = 128;
 constexpr std::uint64_t polls_in_block = 2 * half_block;
 
 // The mean time between two polls, doubled so that it is exact.
-Duration two_poll_intervals(const Profile& profile) { return profile.election_timeout + profile.election_timeout_max + 2 * profile.pre_vote_timeout; }
+Duration two_poll_intervals(const Profile& profile) {
+  return profile.election_timeout + profile.election_timeout_max + (profile.pre_vote == PreVote::off ? 0ns : 2 * profile.pre_vote_timeout);
+}
 
 // Whole blocks do not move members apart. So the waits of the other polls must do that, and need a range of a seventh of the interval or more.
 bool polls_in_blocks(const Profile& profile) {
-  return profile.pre_vote != PreVote::off && 14 * (profile.election_timeout_max - profile.election_timeout) >= two_poll_intervals(profile);
+  return profile.timeout_law == TimeoutLaw::uniform && 14 * (profile.election_timeout_max - profile.election_timeout) >= two_poll_intervals(profile);
 }
 
 constexpr bool is_mirrored(const Slot& draw) {
@@ -59,6 +62,7 @@ Duration Core::draw_timeout(Slot draw) const {
   if (profile_->timeout_law != TimeoutLaw::uniform) return least;
   if (!is_mirrored(draw) || !polls_in_blocks(*profile_)) return uniform_in(least, most, identity_.timeouts.uniform(draw));
   draw.index -= half_block;
+  if (profile_->pre_vote == PreVote::off) draw.term -= half_block;  // Each campaign has begun a term.
   return least + most - uniform_in(least, most, identity_.timeouts.uniform(draw));
 }
 
@@ -181,16 +185,25 @@ bool Core::polls_at_random() const {
   return role_ == Role::pre_candidate && profile_->timeout_law == TimeoutLaw::uniform && leader_ == nobody && electable();
 }
 
-// What start_pre_vote() leaves behind once the next poll has overwritten the votes.
+// What start_pre_vote() leaves behind once the next poll has overwritten the votes. For a member that repeats_campaigns(), the same of start_election().
 void Core::skip_polls(Instant limit) {
   // At least one poll is left, which sets last_contact_.
   const auto skip_blocks_from = [&](std::uint64_t poll) {
-    if (poll == 0 || poll % polls_in_block != 0 || !polls_in_blocks(*profile_)) return;
+    if (poll == 0 || poll % polls_in_block != 0 || !polls_in_blocks(*profile_)) return std::uint64_t{0};
     const Duration block = half_block * two_poll_intervals(*profile_);
     const std::int64_t blocks = std::max<std::int64_t>(0, (limit - deadline_ - profile_->election_timeout_max) / block);
-    attempt_ += static_cast<std::uint64_t>(blocks) * polls_in_block;
+    const std::uint64_t polls = static_cast<std::uint64_t>(blocks) * polls_in_block;
+    attempt_ += polls;
     deadline_ += blocks * block;
+    return polls;
   };
+  if (profile_->pre_vote == PreVote::off) {
+    while (deadline_ <= limit) {
+      term_ += static_cast<Term>(skip_blocks_from(attempt_ + 1));
+      skip_campaign(deadline_);
+    }
+    return;
+  }
   if (profile_->pre_vote_timeout == 0ns) {
     while (deadline_ <= limit) {
       skip_blocks_from(attempt_ + 1);
@@ -217,14 +230,13 @@ bool Core::repeats_campaigns() const {
 
 void Core::skip_campaign(Instant now) {
   ++attempt_;
-  ++votes_tried_;
   ++term_;
   wait_for_leader(now, {term_, attempt_, by_campaign});
 }
 
 void Core::start_election(Instant now, bool transfer, Output& out) {
   ++attempt_;
-  ++votes_tried_;
+  if (profile_->vote_attempts > 0) ++votes_tried_;
   ++term_;
   role_ = Role::candidate;
   leader_ = nobody;

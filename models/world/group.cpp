@@ -74,7 +74,7 @@ bool Group::run_to_heartbeat(const Context& c, Instant t) {
     if (fast_forward_.take_heartbeats() && fast_forward_.is_on() && fast_forward_.bounds().lasts) return false;
     if (!fast_forward_.take_timeout() || !fast_forward_.is_on()) return true;
     if (c.profile.pre_vote == raft::PreVote::off)
-      parts::skip_campaigns(c, view(), fast_forward_.bounds(), environment_.running(), t, cores_, observer_, queue_);
+      parts::skip_campaigns(c, view(), fast_forward_.bounds(), environment_.running(), t, cores_, queue_);
     else if (fast_forward_.plan_skipped_rounds(c, view(), t))
       parts::skip_rounds(c, view(), fast_forward_.bounds(), environment_.running(), raft::nobody, t, cores_, queue_);
     return true;

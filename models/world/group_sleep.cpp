@@ -77,7 +77,7 @@ void Group::jump(const Context& c, const parts::SteadyState& state, Instant t) {
     execute(c, event);
     if (!fast_forward_.take_timeout()) return true;
     const MemberSet campaigning = state.isolated - environment_.paused;
-    parts::skip_campaigns(c, view(), fast_forward_.bounds(), campaigning, jump.to, cores_, observer_, queue_);
+    parts::skip_campaigns(c, view(), fast_forward_.bounds(), campaigning, jump.to, cores_, queue_);
     // Only the member that has timed out skips its next rounds, because the others may already be further.
     skip_rounds(only(static_cast<raft::Member>(event.index())));
     return true;

@@ -83,7 +83,9 @@ void Ledger::note_access(Instant now, raft::Member writer, const std::vector<Mem
 // A pre-candidate is still a follower to everybody else: polling in vain is no history.
 void Ledger::note_role(const RoleChange& change, raft::Role before, raft::Term term_before) {
   const auto known = [](raft::Role role) { return role == raft::Role::pre_candidate ? raft::Role::follower : role; };
-  if (known(change.role) != known(before) || change.term != term_before) {
+  // Repeated campaigns may be skipped. The term of the member's next role counts them.
+  const bool campaigns_again = change.role == raft::Role::candidate && before == raft::Role::candidate;
+  if (known(change.role) != known(before) || (change.term != term_before && !campaigns_again)) {
     history_.add(change.at);
     history_.add(((static_cast<std::uint64_t>(change.term) << 2) | static_cast<std::uint64_t>(known(change.role))) << 4 | change.member);
   }

@@ -160,6 +160,23 @@ TEST(Sleep, CampaignsThatNobodyHearsAreTheSameForTheSleeper) {
   }
 }
 
+// A member loses power, and what it had not flushed, while it is cut off. It stays behind until the cut ends, which must not keep the others awake.
+TEST(Sleep, AMemberThatIsBehindAndCutOffIsTheSameForTheSleeper) {
+  for (std::uint64_t seed = 0; seed < seeds(12) && !HasFailure(); ++seed) {
+    raft::Profile profile = seed % 2 == 0 ? seeded::catalogue_profile("nats-2.14") : testing_worlds::raft_paper();
+    profile.flush.delay = 20s;
+    RandomWorld random{testing_worlds::cluster(3, 3, 1, 3, profile), "seed " + std::to_string(seed) + ", behind and cut off"};
+    if (seed % 4 < 2) random.options.clusters[0].load = {2.0, 512};
+    const std::string node = "n" + std::to_string(seed % 3);
+    const Duration power_fails = from_seconds(61 + 100 * Dice(seed, 3).uniform());
+    random.options.script = {testing_worlds::scripted(60s, "cut", {node}, 1000s), testing_worlds::scripted(power_fails, "stop", {node}, 5s)};
+    random.options.horizon = 1200s;
+    Sums sums;
+    expect_equal_digests(random, seed, sums);
+    EXPECT_GT(seconds(sums.calm), 0.7 * seconds(sums.all)) << random.text;
+  }
+}
+
 // The disks of let_disks_fail() hang for seconds only, which is too short for a group to fall asleep.
 TEST(Sleep, DisksThatHangForLongAreTheSameForTheSleeper) {
   Sums sums;

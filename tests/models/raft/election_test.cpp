@@ -465,6 +465,20 @@ TEST(RaftElection, SkippedPollsEndWhereSimulatedOnesDo) {
   }
 }
 
+TEST(RaftElection, SkippedCampaignsEndWhereSimulatedOnesDo) {
+  Replica replica(raft_paper());
+  replica.times_out();
+  const Core first = *replica;
+  ASSERT_TRUE(first.repeats_campaigns());
+  for (int step = 0; step < 3000; ++step) {
+    replica.times_out();
+    Core skipping = first;
+    skipping.skip_polls(replica.now());
+    ASSERT_EQ(skipping.deadline(), replica->deadline()) << "step " << step;
+    ASSERT_EQ(skipping.term(), replica->term()) << "step " << step;
+  }
+}
+
 // How many of the cuts end with the next polls of two members within 12 ms. Whether votes split after a cut depends on this.
 int close_polls(const Profile& profile, Duration length, std::uint64_t cuts) {
   int close = 0;
@@ -484,6 +498,7 @@ int close_polls(const Profile& profile, Duration length, std::uint64_t cuts) {
 // The expected counts are those of independent members. A false alarm has a chance below 1e-4.
 TEST(RaftElection, MembersThatWereCutOffTogetherDoNotPollInStep) {
   EXPECT_NEAR(close_polls(polling(0ms), 48h, 1000), 93, 42);
+  EXPECT_NEAR(close_polls(raft_paper(), 48h, 1000), 93, 42);
   Profile narrow = polling(0ms);
   narrow.election_timeout_max = narrow.election_timeout + 3ms;
   EXPECT_NEAR(close_polls(narrow, 1h, 100), 15, 15);

@@ -169,19 +169,15 @@ void skip_rounds(const Context& c, const View& view, const Quiet& bounds, Member
 }
 
 void skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to, std::span<raft::Core> cores,
-                    Observer& observer, EventQueue& queue) {
+                    const EventQueue& queue) {
   const Duration longest_round = std::max(2 * c.profile.election_timeout, c.profile.election_timeout_max);
   const Instant limit = to - longest_round - bounds.lag;
   if (limit <= queue.now() || !may_skip_campaigns(c, view, bounds, members, to)) return;
   c.plan.throw_if_stopped();
-  for (;;) {
-    raft::Member next = raft::nobody;  // In the order of the queue: by time, then by member.
-    for (raft::Member m = 0; m < c.group.members; ++m)
-      if (has(members, m) && (next == raft::nobody || cores[m].deadline() < cores[next].deadline())) next = m;
-    const Instant at = std::max(queue.now(), cores[next].deadline());
-    if (at >= limit) return;  // The alarms in the queue are too early, and will set themselves again.
-    cores[next].skip_campaign(at);
-    observer.note_role(at, next, cores[next]);
+  for (raft::Member m = 0; m < c.group.members; ++m) {
+    if (!has(members, m)) continue;
+    if (cores[m].deadline() < queue.now()) cores[m].skip_campaign(queue.now());
+    cores[m].skip_polls(limit);  // Its alarm in the queue is now too early, and will set itself again.
   }
 }
 

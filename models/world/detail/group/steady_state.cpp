@@ -34,8 +34,18 @@ SteadyState classify(const Context& c, const View& view, raft::Member leader) {
   return state;
 }
 
+// The members that cannot catch up during a jump: they wait for a chunk of a snapshot,
+// or are cut off and have not acknowledged or kept what is committed.
+MemberSet staying_behind(const View& view, const SteadyState& state) {
+  MemberSet members = state.receivers;
+  const raft::Core& leader = view.cores[state.leader];
+  for (raft::Member m = 0; m < view.cores.size(); ++m)
+    if (has(state.isolated, m) && std::min(leader.progress(m).match, view.cores[m].log().last_index()) < leader.commit()) members.insert(m);
+  return members;
+}
+
 bool are_parts_settled(const Context& c, const View& view, const SteadyState& state) {
-  if (!view.recovery.is_settled(view.environment, state.receivers) || !view.storage.is_settled(view.now())) return false;
+  if (!view.recovery.is_settled(view.environment, staying_behind(view, state)) || !view.storage.is_settled(view.now())) return false;
   const raft::Member writer = view.observer.writer();
   const bool may_change_members = writer != raft::nobody && view.membership.is_changing();
   if (may_change_members && !view.membership.is_settled(c, view.cores[writer].configuration(), view.health())) return false;
