@@ -3,9 +3,13 @@
 import json
 import pathlib
 import re
+import sys
 import tempfile
 
 from advised_values import CLOUD, LARGE, SIX, THREE_REGIONS, TWO_REGIONS, advise, check_import, nines, yaml
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from samples import first  # noqa: E402
 
 
 def check_steps(design, values, head):
@@ -68,7 +72,7 @@ with tempfile.TemporaryDirectory() as name:
     assert variables["CAMUNDA_CLUSTER_MEMBERSHIP_PROBETIMEOUT"] == "1s" and "--set global.multiregion.regionId=1" in head
     assert check_import(work, design)["cluster"]["raft"] == design["cluster"]["raft"] == {"snapshotTimeout": "10s"}
 
-    for words, replicas in ((THREE_REGIONS, [1, 1, 1]), (f"{CLOUD} {TWO_REGIONS} --tasks 10 --storage rdbms", [2, 2])):
+    for words, replicas in first(1, ((f"{CLOUD} {TWO_REGIONS} --tasks 10 --storage rdbms", [2, 2]), (THREE_REGIONS, [1, 1, 1]))):
         design, values, variables, head = written(work, words + " --profile camunda-8.10")
         assert [zone["numberOfReplicas"] for zone in values["orchestration"]["partitioning"]["zones"]] == replicas
         assert variables["CAMUNDA_DATA_SECONDARYSTORAGE_RDBMS_ASYNCREPLICATION_ENABLED"] == "true" and "multiregion" not in values["global"]

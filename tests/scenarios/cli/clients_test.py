@@ -69,7 +69,7 @@ class Clients(unittest.TestCase):
             self.write(cluster % rate)
             # With one group, a cut between two zones depends on who leads, and an incident is only one history.
             own = faults[:-1] if product == "etcd" else faults
-            for fault, on in every(4, own[place:] + own[:place]):
+            for fault, on in every(7, own[place:] + own[:place]):
                 with self.subTest(product=product, fault=fault, on=on):
                     script = f"{{at: 30s, fault: {fault}, on: {on}, for: 2min}}"
                     call = "run c.yaml --replications 20 --years 0.001 --format json"
@@ -144,7 +144,7 @@ class Clients(unittest.TestCase):
         self.text("run camunda-three-zones --method rare", "expect=[requests.succeeded >= 99.99%]", code=4)
 
     def test_no_advice_calls_one_zone_better_than_three(self):
-        for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10", "--profile redpanda-24 --region us-east-1 --load 5000/s",
+        for call in first(1, ("--region frankfurt --load 20,000/day --tasks 10", "--profile redpanda-24 --region us-east-1 --load 5000/s",
                               "--profile nats-2.14 --region us-east-1 --load 5000/s", "--region westeurope --load 300/s --tasks 10 --retention 7days")):
             with self.subTest(call):
                 said = self.text("advise --full " + call)

@@ -3,9 +3,7 @@
 . "$(dirname "$0")/common.sh"
 
 for jobs in 1 2 7; do
-  for kind in h5 json jsonl csv md; do
-    expect 0 "--jobs $jobs" "$NINES" run --full small.yaml -q --jobs $jobs -o "$jobs.$kind"
-  done
+  expect 0 "--jobs $jobs" "$NINES" run --full small.yaml -q --jobs $jobs -o $jobs.h5 -o $jobs.json -o $jobs.jsonl -o $jobs.csv -o $jobs.md
   cp out "$jobs.table"
 done
 for kind in h5 json jsonl csv md; do

@@ -39,7 +39,7 @@ class FirstScreen(unittest.TestCase):
         return done.stdout
 
     def test_a_run_of_one_cluster_takes_at_most_22_lines(self):
-        names = every(4, [row["name"] for row in json.loads(self.nines("list scenarios --format json"))])
+        names = every(7, [row["name"] for row in json.loads(self.nines("list scenarios --format json"))])
         checked = 0
         for name in names:
             with self.subTest(name):

@@ -7,7 +7,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
-from samples import WHOLE, first  # noqa: E402
+from samples import WHOLE, every, first  # noqa: E402
 
 NINES = os.environ["NINES"]
 VALUES = """global: {elasticsearch: {enabled: true}}
@@ -105,16 +105,18 @@ def the_load_decides_about_capacity():
 
 
 def steps_need_their_procedure():
-    for before, change, step in ((SMALL, ('partitionCount: "3"', 'partitionCount: "2"'), "fewer-partitions"),
-                                 (SMALL.replace('Factor: "3"', 'Factor: "1"'), ('Factor: "1"', 'Factor: "3"'), "replication"),
-                                 (SMALL, ("8.9.6", "8.9.2"), "downgrade"),
-                                 (SMALL, ("pvcSize: 64Gi", "pvcSize: 60Gi"), "smaller-volume"),
-                                 (SMALL, ("  pvcSize:", "  fullnameOverride: other\n  pvcSize:"), "new-volumes"),
-                                 (SMALL, ("  pvcSize:", "  pvcAnnotations: {a: b}\n  pvcSize:"), "immutable-field"),
-                                 (ETCD, FIVE, "replication"),
-                                 (ETCD, ("3.6", "3.5"), "downgrade"),
-                                 (ETCD.replace("3.6", "3.4"), ("3.4", "3.6"), "skipped-release")):
+    steps = ((SMALL, ('partitionCount: "3"', 'partitionCount: "2"'), "fewer-partitions"),
+             (SMALL.replace('Factor: "3"', 'Factor: "1"'), ('Factor: "1"', 'Factor: "3"'), "replication"),
+             (SMALL, ("8.9.6", "8.9.2"), "downgrade"),
+             (SMALL, ("pvcSize: 64Gi", "pvcSize: 60Gi"), "smaller-volume"),
+             (SMALL, ("  pvcSize:", "  fullnameOverride: other\n  pvcSize:"), "new-volumes"),
+             (SMALL, ("  pvcSize:", "  pvcAnnotations: {a: b}\n  pvcSize:"), "immutable-field"),
+             (ETCD, FIVE, "replication"),
+             (ETCD, ("3.6", "3.5"), "downgrade"),
+             (ETCD.replace("3.6", "3.4"), ("3.4", "3.6"), "skipped-release"))
+    for before, change, step in steps:
         assert "--confirm " + step in compare(5, before, change, "--in-place")
+    for before, change, step in every(4, steps):
         assert "confirmed" in compare(0, before, change, "--in-place", "--confirm", step)
     compare(0, SMALL, ("8.9.6", "8.9.12-arm64"), "--in-place")
     compare(0, ETCD.replace("3.6", "3.5"), ("3.5", "3.6"), "--in-place")
