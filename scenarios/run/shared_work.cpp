@@ -262,9 +262,9 @@ std::shared_ptr<const analysis::Lives> SharedWork::known_lives(const Question& q
 }
 
 std::shared_ptr<const LoadAnswer> SharedWork::load(const Question& question) {
-  const std::string name = load_content(*question.scenario, question.world);
-  const auto carried = memory_->loads.get(name, [&] {
-    return std::make_shared<const Carried>(Carried{LoadAnswer(*question.scenario, question.world), 4 * name.size()});
+  const std::string content = load_content(*question.scenario, question.world);
+  const auto carried = memory_->loads.get(digest_of(content), [&] {
+    return std::make_shared<const Carried>(Carried{LoadAnswer(*question.scenario, question.world), 2 * content.size()});
   });
   return {carried, &carried->answer};
 }
