@@ -168,8 +168,7 @@ void skip_rounds(const Context& c, const View& view, const Quiet& bounds, Member
   }
 }
 
-void skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to, std::span<raft::Core> cores,
-                    const EventQueue& queue) {
+void skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to, std::span<raft::Core> cores, const EventQueue& queue) {
   const Duration longest_round = std::max(2 * c.profile.election_timeout, c.profile.election_timeout_max);
   const Instant limit = to - longest_round - bounds.lag;
   if (limit <= queue.now() || !may_skip_campaigns(c, view, bounds, members, to)) return;

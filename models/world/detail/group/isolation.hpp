@@ -44,7 +44,6 @@ void skip_rounds(const Context& c, const View& view, const Quiet& bounds, Member
 // Without pre-votes, a member that nobody hears begins a new term at every timeout, for hours. If all of `members` are
 // such candidates, this moves their cores forward and counts their terms. It leaves out their writes and
 // messages, because one more round is simulated before `to`. The queue must hold no events of other running members.
-void skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to, std::span<raft::Core> cores,
-                    const EventQueue& queue);
+void skip_campaigns(const Context& c, const View& view, const Quiet& bounds, MemberSet members, Instant to, std::span<raft::Core> cores, const EventQueue& queue);
 
 }  // namespace nines::world::parts
