@@ -169,8 +169,9 @@ TEST(Sleep, AMemberThatIsBehindAndCutOffIsTheSameForTheSleeper) {
     if (seed % 4 < 2) random.options.clusters[0].load = {2.0, 512};
     const std::string node = "n" + std::to_string(seed % 3);
     const Duration power_fails = from_seconds(61 + 100 * Dice(seed, 3).uniform());
-    random.options.script = {testing_worlds::scripted(60s, "cut", {node}, 1000s), testing_worlds::scripted(power_fails, "stop", {node}, 5s)};
-    random.options.horizon = 1200s;
+    const Duration cut = seed % 2 == 0 ? 5000s : 1000s;  // Long enough for whole blocks of campaigns.
+    random.options.script = {testing_worlds::scripted(60s, "cut", {node}, cut), testing_worlds::scripted(power_fails, "stop", {node}, 5s)};
+    random.options.horizon = cut + 200s;
     Sums sums;
     expect_equal_digests(random, seed, sums);
     EXPECT_GT(seconds(sums.calm), 0.7 * seconds(sums.all)) << random.text;
