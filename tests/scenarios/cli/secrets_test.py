@@ -20,7 +20,7 @@ except ImportError:
     raise SystemExit(77)
 
 RELEASE = pathlib.Path(__file__).resolve().parents[2] / "released/0b4fe533"
-SEEDS = int(os.environ.get("NINES_SECRET_SEEDS", 6 if WHOLE else 1))
+SEEDS = int(os.environ.get("NINES_SECRET_SEEDS", 6 if WHOLE else 2))
 SECRET = re.compile(f"{MARK}|{NUMBER}.1873|made-up".encode(), re.IGNORECASE)
 SCENARIO = """apiVersion: nines/v1
 kind: Scenario
