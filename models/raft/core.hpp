@@ -166,6 +166,7 @@ class Core {
   Duration polls_every() const;
   // The same where each wait is drawn anew. Then skip_polls() takes the place of jump_as_outsider(): it counts the polls that are due by `limit`.
   bool polls_at_random() const;
+  // Without pre-votes it needs repeats_campaigns(), and skips campaigns instead: each raises the term, and a real one must follow.
   void skip_polls(Instant limit);
   // Whether this is a candidate that begins a new term after each election timeout, as long as nobody answers.
   bool repeats_campaigns() const;
