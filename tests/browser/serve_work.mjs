@@ -1,6 +1,6 @@
 // Saved work, files, links and the search for settings: node serve_work.mjs FOLDER. The folder takes the saved files.
 import {spawnSync} from 'node:child_process';
-import {readFileSync} from 'node:fs';
+import {existsSync, readdirSync, readFileSync} from 'node:fs';
 import {check, finish, is, launch, shows, texts} from './browser.mjs';
 import {open_start, saved_file, settled, start_server, tiles, user_of} from './served.mjs';
 
@@ -101,6 +101,26 @@ await guest.frameLocator('#advise iframe').locator('#paper h1', {hasText: /^Reco
 await shows(guest, '#take h1', /^etcd-3.6.*berlin/);
 const advised = await saved_file(guest, folder, () => user_of(guest).press('Save the scenario'));
 is(guest, await guest.locator('#take textarea').inputValue(), readFileSync(advised, 'utf8'), 'the design under "Take it away"');
+
+// Work that a release saved opens whole: saving it again loses nothing. So do the links with a whole scenario.
+const released = new URL('../released/', import.meta.url),
+  files_of_releases = name => readdirSync(released).map(one => new URL(`${one}/${name}`, released)).filter(existsSync).map(file => readFileSync(file, 'utf8')),
+  inputs = ({letter, name, scenario, imported}) => [letter, name, scenario, imported],
+  old_works = files_of_releases('work.json'),
+  old_links = files_of_releases('links.txt').flatMap(text => text.match(/^#scenario=.*/gm) ?? []);
+check(old_works.length > 0 && old_links.length > 0, 'no release has saved work and a link');
+for (const text of old_works) {
+  const later = await open_start(browser, url);
+  await choose(later, text);
+  const [old, saved] = [text, await saved_work(later)].map(one => JSON.parse(one)),
+    lost = Object.entries(old.requirements).filter(([name, value]) => value !== '' && saved.requirements[name] !== value);
+  is(later, [saved.designs.map(inputs), saved.shown, lost], [old.designs.map(inputs), old.shown, []], 'the work of a release');
+}
+for (const hash of old_links) {
+  const later = await open_start(browser, url + hash);
+  await user_of(later).tab('Take it away');
+  is(later, await later.locator('#take textarea').inputValue(), new URLSearchParams(hash.slice(1)).get('scenario'), 'the link of a release');
+}
 
 await browser.close();
 finish();

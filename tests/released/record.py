@@ -17,6 +17,7 @@ import time
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # The source tree stays as it is.
+import routes  # noqa: E402
 import shards  # noqa: E402
 import surface  # noqa: E402
 
@@ -26,7 +27,7 @@ SOURCES = HERE.parent.parent
 RESULTS = ["run.h5", "run.json", "regions.h5", "backups.h5", "sweep.h5", "incident.h5", "standby.h5", "tickets.h5", "compared.json", "designs.h5",
            "advised.yaml", "space.yaml", "best.yaml", "production.h5", "team.h5", "team-sweep.h5", "team-sweep.h5.journal", "imported.yaml", "ours.yaml",
            "clients.h5", "members.h5", "varied.h5", "varied.h5.journal", "kafka.h5", "business.h5", "batch.h5", "batch.h5.journal",
-           "batch-halves.h5.journal"]
+           "batch-halves.h5.journal", "topics.h5", "libraries.h5"]
 # The columns of their data frames are recorded.
 FRAMES = ["run.h5", "incident.h5", "played.json", "sweep.h5", "varied.h5", "designs.h5", "compared.json", "cost.json", "explained.json",
           "business.h5", "batch.h5"]
@@ -67,6 +68,8 @@ OPENS = [
     "report business.h5 --scorecard --format json",
     "run small.yaml business.yaml --method exact -o batch.h5 --resume",
     "merge batch-halves.h5",
+    "run topics.h5 --format json",
+    "run libraries.h5 --format json",
 ]
 
 
@@ -113,7 +116,7 @@ def record(build: Path, release: Path) -> set[str]:
         shutil.copytree(release / "scenarios", folder)
         lines = surface.offered(program, release, folder) | installed_lines(build) | surface.python_lines(build.resolve().parents[1])
         lines |= surface.column_lines(program, build.resolve().parents[1], folder, FRAMES)
-        lines |= {f"opens {call}" for call in OPENS}
+        lines |= routes.route_lines(program) | {f"opens {call}" for call in OPENS}
         leave_journals(program, folder)
         with tarfile.open(release / "results.tar.xz", "w:xz") as archive:
             for name in [*RESULTS, "killed.h5.journal", "halves.h5.journal"]:

@@ -16,6 +16,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # The source tree stays as it is.
+import routes  # noqa: E402
 import surface  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
@@ -32,6 +33,7 @@ MEANINGS = {
     "fault": "the fault {1} of the catalogue {0}",
     "machine": "the machine {1} of the prices {0}",
     "python": "{} of the Python package",
+    "route": "'{0} {rest}' of 'nines serve'",
     "exit": "exit code {0} of 'nines {rest}'",
     # These may only follow from a call that fails.
     "metric": "the metric {}",
@@ -153,13 +155,13 @@ def main() -> int:
     releases = [path.parent for path in sorted(HERE.glob("*/surface.txt"), key=lambda path: path.stat().st_size)]  # The oldest first.
     failures = [] if releases else ["there is no release to compare with"]
     with tempfile.TemporaryDirectory() as scratch:
-        calls = Path(scratch, "calls")
+        calls, served = Path(scratch, "calls"), routes.route_lines(program)
         for release, lines in offers(program, releases, calls):
             stored = Path(scratch, release.name)
             shutil.copytree(release / "scenarios", stored)
             with tarfile.open(release / "results.tar.xz") as archive:
                 archive.extractall(stored)
-            failures += missing(program, release, calls, lines) + lost_attributes(release, stored, calls) + unopened(program, release, stored)
+            failures += missing(program, release, calls, lines | served) + lost_attributes(release, stored, calls) + unopened(program, release, stored)
     for failure in failures:
         print(f"FAILED: {failure}")
     print(f"{len(releases)} releases, {len(failures)} failures")
