@@ -154,6 +154,6 @@ finds() {
   sed "s/find_package(nines 0.1/find_package(nines $1/" "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" >"$scratch/today/CMakeLists.txt"
   cmake -S "$scratch/today" -B "$scratch/today/build" >"$scratch/log" 2>&1
 }
-for version in 0.2 0.3 0.4; do finds $version || fail "version $version is not found"; done
+for version in 0.2 0.3 0.4 0.5; do finds $version || fail "version $version is not found"; done
 ! finds 0.99 || fail "a version that is not there is found"
 grep -qF 'requested version "0.99"' "$scratch/log" || fail "a wrong version is refused for another reason"
