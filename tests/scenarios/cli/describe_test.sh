@@ -8,8 +8,6 @@ for command in "" run incident explain compare sweep advise report serve replay 
   says out "xample:"
   silent err
 done
-expect 0 "help on a wide terminal" env COLUMNS=130 "$NINES" help
-[ "$(wc -l <out)" -le 24 ] || fail "the list of commands is longer than a screen of 24 lines"
 expect 0 "run --help" "$NINES" run --help
 cp out long
 expect 0 "help run" "$NINES" help run

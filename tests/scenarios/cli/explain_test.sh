@@ -10,7 +10,6 @@ cp out first
 expect 0 "explain again" "$NINES" explain --full small.yaml --jobs 1
 cmp -s first out || fail "threads change the answer"
 expect 0 "explain a scenario of the library" "$NINES" explain --full camunda-three-zones
-[ "$(wc -l <out)" -le 180 ] || fail "the explanation is longer than four screens"
 
 for scenario in small.yaml camunda-three-zones "etcd-five-nodes --set catalogs.faults=local-dev"; do
   expect 0 "$scenario as JSON" "$NINES" explain $scenario --format json

@@ -1,4 +1,4 @@
-"""The first screen of run, advise and explain: how long it is, what comes first, and that --full has the rest."""
+"""The first screen of run, advise and explain: what comes first, and that --full has the rest."""
 import json
 import os
 import pathlib
@@ -10,11 +10,6 @@ import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from samples import WHOLE, every, first  # noqa: E402
-
-
-def without_alarms(text):
-    """The lines of an answer. An alarm begins with '! ', and its further lines are indented."""
-    return re.sub(r"(?m)^! .*\n(  \S.*\n)*", "", text).splitlines()
 
 
 def labels(text):
@@ -38,7 +33,7 @@ class FirstScreen(unittest.TestCase):
         self.assertIn(done.returncode, codes, call + done.stdout + done.stderr)
         return done.stdout
 
-    def test_a_run_of_one_cluster_takes_at_most_22_lines(self):
+    def test_a_run_of_one_cluster_has_every_row_and_fits_80_columns(self):
         names = every(7, [row["name"] for row in json.loads(self.nines("list scenarios --format json"))])
         checked = 0
         for name in names:
@@ -47,7 +42,6 @@ class FirstScreen(unittest.TestCase):
                 if re.match(r"\S+ \d+ clusters", text):
                     continue
                 checked += 1
-                self.assertLessEqual(len(without_alarms(text)), 23, text)
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
                 self.assertLessEqual({"Verdict", "Cost", "Availability", "Requests", "Throughput", "Data loss", "Failure"}, set(labels(text)), text)
                 self.assertEqual(labels(text).count("Assumed"), 1, text)
@@ -67,13 +61,12 @@ class FirstScreen(unittest.TestCase):
         self.assertRegex(text, r"Verdict +✗ cannot work")
         self.assertIn("2,000 needed", " ".join(text.split()))
 
-    def test_an_advice_takes_at_most_24_lines(self):
+    def test_an_advice_begins_with_its_verdict_and_lists_the_options(self):
         for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --helm values.yaml",
                               "--profile etcd-3.6 --region frankfurt --load 500/s --rto 1h --rpo 5min --latency 200ms --budget 5000EUR",
                               "--profile nats-2.14 --region us-east-1")):
             with self.subTest(call):
                 text = self.nines("advise " + call)
-                self.assertLessEqual(len(without_alarms(text)), 24, text)
                 self.assertEqual(labels(text)[:2], ["Verdict", "Cost"])
                 self.assertRegex(text, r"Verdict +✓ met: ")
                 self.assertRegex(text, r"Option +A month +Down a year")

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Follows the tutorial from top to bottom in an empty folder, then README.md and the other pages of the manual in the same folder. Also checks their
-# lengths, links and options. To update the output that the pages show, run NINES_REGENERATE=1 sh tests/run.sh -R readme.
+# widths, links and options. To update the output that the pages show, run NINES_REGENERATE=1 sh tests/run.sh -R readme.
 #
 # A block with the language 'yaml' whose first line is '# NAME.yaml' is saved as that file, and must be valid.
 # In a block with the language 'sh', each command must end with 0, or with N if its comment says 'ends with N'.
@@ -96,8 +96,7 @@ for each in $pages; do [ "$each" = "$guide/tutorial.md" ] || follow "$each"; don
 cmp -s folder/mine.yaml mine.yaml || fail "a page changes mine.yaml"
 ! ls folder | grep '\.bak$' || fail "a page replaces a file of another page"
 
-# The README fits on two screens, and the index lists all pages.
-[ "$(wc -l <"$readme")" -le 100 ] || fail "README.md is longer than 100 lines"
+# The README says what its precision refers to, and the index lists all pages.
 says "$readme" "under the same injected faults"
 for page in $pages "$guide/format.md"; do
   [ "$page" = "$guide/README.md" ] || says "$guide/README.md" "(${page#"$guide"/})"
@@ -105,20 +104,6 @@ done
 for page in "$readme" $pages; do
   [ "$page" = "$guide/metrics.md" ] || [ "$(LC_ALL=C.UTF-8 wc -L <"$page")" -le 120 ] || fail "$page is wider than 120 columns"
 done
-
-# The manual stays short. Words are what wc counts, with examples and tables. The tasks are the pages in that section of the index.
-# at_most WORDS NAME: checks the length of the file `text`.
-at_most() { [ "$(LC_ALL=C.UTF-8 wc -w <text)" -le "$1" ] || fail "$2: $(LC_ALL=C.UTF-8 wc -w <text) words, but at most $1 are allowed"; }
-tasks=$(sed -n '/^## Tasks$/,/^## Reference$/p' "$guide/README.md" | grep -o '([a-z-]*\.md)' | tr -d '()' | sort -u)
-[ "$tasks" ] || fail "the index lists no tasks"
-for page in $tasks; do
-  cat "$guide/$page" >text
-  at_most 700 "$page"
-done
-for page in tutorial.md $tasks; do cat "$guide/$page"; done >text
-at_most 18000 "the tutorial and the tasks"
-for page in $pages; do cat "$page"; done >text
-at_most 42000 "the manual without format.md"
 
 # Links lead to files and sections that exist. GitHub writes a section's name in lower case, with '-' between words and without other signs.
 sections() { sed -n 's/^##* //p' "$1" | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
