@@ -70,7 +70,7 @@ add_custom_command(
 # The command line is a library, so that tests can call it. Only main() is in a file of its own. The server is compiled in the same batch, because
 # both read the same headers: that halves what it adds to the build.
 file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/serve/*.cpp)
-list(FILTER cli_sources EXCLUDE REGEX "/cli/main\\.cpp$")
+list(FILTER cli_sources EXCLUDE REGEX "cli/main\\.cpp$")
 add_library(scenarios_cli STATIC)
 nines_generated(scenarios_cli ${digest_code} ${served_code})
 nines_sources(scenarios_cli BATCH 96 ${cli_sources})

@@ -19,7 +19,7 @@ struct Ban {
   Look look;
   LinePattern pattern;
   std::string what;
-  std::vector<std::string> exceptions{};  // Files.
+  std::vector<std::string> exceptions{};  // Files and folders.
 };
 
 LinePattern pattern(const std::string& text) { return LinePattern::compile(text); }
@@ -45,8 +45,34 @@ const std::vector<std::string> users_of_profiles = {"sim",
                                                     "scenarios/serve",
                                                     "scenarios/sweep"};
 
-// Names of this project's workplaces are put together here, so that this file does not name them either.
+// A pattern is joined from two parts if it would otherwise match its own text.
 std::string joined(const char* a, const char* b) { return std::string(a) + b; }
+
+// Matches a path from the root or from a drive, unless it begins with a system folder of Linux or is the route of an HTTP API.
+LinePattern absolute_path() {
+  const std::string before = R"((^|[\s=(\[,<>|{;]|:-|(^|[^\w})])["'`]|[\w}]:|file://))";
+  const std::string allowed = R"((bin|dev|etc|lib|lib64|opt|proc|run|sbin|sys|usr|var|actuator|apis?|v\d)/)";
+  // The last condition leaves out the regular expressions of JavaScript and sed.
+  return pattern(before + "/(?!" + allowed + R"()[A-Za-z][\w.-]*/(?!\.test\(|[dpgi]\b)[\w.$*]|\b[A-Z]:\\+\w\w)");
+}
+
+// The paths in these files lead into a container, a chroot, a YAML document or an HDF5 file, so they are the same on every machine.
+const std::vector<std::string> with_inner_paths = {
+    "scenarios/catalog/changes/gate.yaml",
+    "scenarios/compare/files/raw_differences.hpp",
+    "scenarios/import/products",
+    "tests/consumer/portable_test.sh",
+    "tests/consumer/released_archive.sh",
+    "tests/fuzz/forms/products",
+    "tests/house/bare_machine.sh",
+    "tests/real/kustomize_parity_test.py",
+    "tests/released",
+    "tests/scenarios/cli/product_rules_test.py",
+    "tests/scenarios/compare/store_steps_test.cpp",
+    "tests/scenarios/import/facts_test.py",
+    "tests/scenarios/import/gitops_test.py",
+    "tests/scenarios/import/stored_data_test.py",
+};
 
 const std::vector<Ban>& bans() {
   static const std::vector<Ban> list = {
@@ -96,8 +122,9 @@ const std::vector<Ban>& bans() {
        "using namespace"},
       {all_layers, Look::code, pattern(R"(\bstd::views\b|\bstd::ranges::views\b|\bsource_location\b)"), "clang-tidy 14 cannot read this"},
       {all_layers, Look::text, pattern(R"(\b(TODO|FIXME|XXX)\b)"), "an unfinished thought"},
-      // The exception names the default folder of NATS in its container.
-      {{}, Look::text, pattern(joined("(^|[^\\w.$}])/(work|farm|", "home|root|Users|tmp)/")), "names a path of one machine", {"scenarios/import/products/rules.cpp"}},
+      {{}, Look::text, absolute_path(), "an absolute path: make it relative, or take it from the environment", with_inner_paths},
+      // This ban also covers the files with inner paths. The exception names the default folder of NATS in its container.
+      {{}, Look::text, pattern(R"((^|[^\w.$}])/(home|root|Users|tmp)/)"), "names a home or temporary folder", {"scenarios/import/products/rules.cpp"}},
       {{},
        Look::text,
        pattern(joined("(\\.\\./|\\b)sha", "red/(DESIGN|CONVENTIONS|facts|data|peers|peer-data|seed|hooks)")),
@@ -108,9 +135,10 @@ const std::vector<Ban>& bans() {
 }
 
 bool applies(const Ban& ban, const std::string& path) {
-  if (std::find(ban.exceptions.begin(), ban.exceptions.end(), path) != ban.exceptions.end()) return false;
+  const auto covers = [&](const std::string& place) { return path == place || is_below(path, place); };
+  if (std::any_of(ban.exceptions.begin(), ban.exceptions.end(), covers)) return false;
   if (ban.folders.empty()) return !is_below(path, ".ci");  // Only continuous integration knows what lies beside the clone.
-  return is_source(path) && std::any_of(ban.folders.begin(), ban.folders.end(), [&](const std::string& f) { return is_below(path, f); });
+  return is_source(path) && std::any_of(ban.folders.begin(), ban.folders.end(), covers);
 }
 
 // Line by line, because regular expressions recurse over what they search.

@@ -156,12 +156,24 @@ TEST(Bans, NoDispatchOnThePathOfEvents) {
   EXPECT_EQ(found("models/world/a.hpp", "#pragma once\nstruct A { std::function<void()> g; };"), 0u);
 }
 
+TEST(Bans, NoAbsolutePathWhateverItsFoldersAreCalled) {
+  const std::string root = "/";
+  for (const char* before : {"", "see ", "x=", "(\"", " '", "`", "[a](", "PATH=$PATH:", "file://", "cat <", "${D:-", "a|"}) {
+    for (const char* path : {"data/nines", "mnt/disk/a.yaml", "Volumes/Team/x", "build-7/.cache", "team/$USER", "team/*", "team/x"})
+      EXPECT_EQ(found("scenarios/demo.sh", before + root + path), 1U) << before << root << path;
+  }
+  EXPECT_EQ(found("README.md", "see D:" + std::string("\\projects")), 1U);
+  for (const char* text : {"/usr/bin/python3 >/dev/null", "GET /api/design", R"("$source"/tests/run.sh)", "/Downtime/.test(text)"})
+    EXPECT_EQ(found("scenarios/demo.sh", text), 0U) << text;
+  EXPECT_EQ(found("scenarios/import/products/a.cpp", "// " + root + "vault/data"), 0U);
+}
+
 TEST(Bans, NoPathOfAMachineAnywhere) {
   const std::string root = "/";
-  EXPECT_EQ(found("README.md", "see " + root + "home/somebody/nines"), 1u);
-  EXPECT_EQ(found("scenarios/library/a.yaml", "# from " + root + "tmp/x"), 1u);
-  EXPECT_EQ(found("tests/a_test.cpp", "// \"" + root + "root/x\""), 1u);
-  EXPECT_EQ(found("README.md", root + "home/a/b\n" + root + "work/x\n"), 2u);
+  for (const char* path : {"home/somebody/nines", "tmp/x", "root/x", "Users/somebody"}) {
+    EXPECT_GE(found("README.md", "see " + root + path), 1U) << path;
+    EXPECT_EQ(found("tests/released/README.md", "// \"" + root + path), 1U) << path;
+  }
   EXPECT_EQ(found("README.md", "a/home/b and https://example.org/home/b and build/tmp/c"), 0u);
   EXPECT_EQ(found("models/README.md", "see fac" + std::string("ts/raft.md")), 1u);
 }

@@ -14,7 +14,7 @@ except ImportError:
     print("skipped: no PyYAML")
     sys.exit(77)
 
-charts = pathlib.Path(os.environ.get("NINES_HELM_CHARTS") or os.environ.get("NINES_PEER_DATA", "") + "/camunda-platform-helm/charts")
+charts = pathlib.Path(os.environ.get("NINES_HELM_CHARTS") or os.path.join(os.environ.get("NINES_PEER_DATA", os.sep), "camunda-platform-helm/charts"))
 if not shutil.which("helm") or not (charts / "camunda-platform-8.9/Chart.yaml").exists():
     print("skipped: needs helm, and in NINES_HELM_CHARTS the folder 'charts' of camunda/camunda-platform-helm")
     sys.exit(77)

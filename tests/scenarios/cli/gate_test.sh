@@ -34,7 +34,7 @@ expect 4 "a summary that is nearly full" "$NINES" run promise.yaml -q --format g
 [ "$(wc -c <summary)" -lt 1048576 ] || fail "the summary is longer than GitHub takes"
 says summary 'left out'
 if can_be_nobody; then
-  GITHUB_STEP_SUMMARY=/nowhere/summary
+  GITHUB_STEP_SUMMARY=nowhere/summary
   expect 8 "a summary that cannot be written" "$NINES" run promise.yaml -q --format github
   one_error
 fi
