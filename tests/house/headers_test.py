@@ -1,4 +1,4 @@
-"""Headers compile alone: those changed since release 0.3.0, or with --all every one."""
+"""Headers compile alone: those changed since release 0.3.0, unless the last release has passed with the same text. With --all, every one."""
 import concurrent.futures
 import functools
 import shutil
@@ -6,7 +6,8 @@ import subprocess
 import sys
 
 from lint.clang_tidy import Tree, flags, require_debian_headers
-from lint.history import Changes, files
+from lint.cpp import RULES
+from lint.history import Changes, files, last_release
 from lint.passed import Pass
 from lint.tools import JOBS, SOURCE, skip
 
@@ -30,13 +31,19 @@ def errors_in(header: str) -> str:
     return ""
 
 
+def affected_headers() -> list[str]:
+    """A header can break if one that it includes loses an #include, so those count too."""
+    release, tree = Changes(last_release()), Tree(SOURCE)
+    return [header for header in Changes().among(files("*.hpp")) if release.among([*RULES, *tree.read_by(header)])]
+
+
 def main() -> int:
     require_debian_headers()
     if not shutil.which("clang++"):
         skip("clang++ is not installed")
     if "--all" in sys.argv and not (SOURCE / ".git").exists():
         skip(f"{SOURCE} is not a git checkout")
-    headers = files("*.hpp", ":!bench") if "--all" in sys.argv else Changes().among(files("*.hpp"))
+    headers = files("*.hpp", ":!bench") if "--all" in sys.argv else affected_headers()
     with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:
         errors = {header: text for header, text in zip(headers, pool.map(errors_in, headers)) if text}
     for header, text in errors.items():

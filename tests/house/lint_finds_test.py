@@ -53,7 +53,7 @@ class Lint(unittest.TestCase):
         self.write("page/old.js", "var older = a => a == 1;\n")
         self.write("old.sh", "cd $1\n")
         self.git("init", "-q")
-        self.baseline = self.commit()
+        self.baseline = self.release = self.commit()
         self.cache = pathlib.Path(self.folder.name) / CACHE.name
         self.cache.mkdir()
         (self.cache / "npm").symlink_to(CACHE / "npm")
@@ -72,7 +72,7 @@ class Lint(unittest.TestCase):
         return self.git("rev-parse", "HEAD")
 
     def lint(self, *arguments: str, status: int) -> str:
-        command = [sys.executable, HOUSE / "lint_test.py", "--since", self.baseline, *arguments]
+        command = [sys.executable, HOUSE / "lint_test.py", "--since", self.baseline, "--release", self.release, *arguments]
         result = subprocess.run(command, env=self.environment, capture_output=True, text=True)
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         self.assertEqual(result.stderr, "")
@@ -140,6 +140,19 @@ class Lint(unittest.TestCase):
         self.lint(status=0)
         self.write("sim/renamed.cpp", OLD + HALF)
         self.assert_finds(("sim/renamed.cpp:6", "DivideZero"))
+
+    def test_a_released_file_is_skipped_until_it_or_the_rules_change(self) -> None:
+        self.write("sim/new.cpp", HALF)
+        self.release = self.commit()
+        self.assertIn("0 of C++", self.lint(status=0))
+        for whole in ("--all", str(self.tree / "sim")):
+            self.assertIn("DivideZero", self.lint(whole, status=1))
+        # The file still counts as added, so a finding of the release is not excused.
+        self.write("sim/new.cpp", "\n" + HALF)
+        self.assert_finds(("sim/new.cpp:2", "DivideZero"))
+        self.write("sim/new.cpp", HALF)
+        self.write(".clang-tidy", (self.tree / ".clang-tidy").read_text() + "# Another rule.\n")
+        self.assert_finds(("sim/new.cpp:1", "DivideZero"))
 
     def test_a_file_that_does_not_compile_fails(self) -> None:
         self.write("sim/old.cpp", '#include "sim/gone.hpp"\n')

@@ -10,7 +10,14 @@ from .tools import SOURCE, Finding, linter
 
 # Only --all installs the other simulators. The programs of releases are copies that never change.
 PATTERNS = ("*.cpp", "*.hpp", ":!bench/peers/*ns3*", ":!bench/peers/*simgrid*", ":!tests/released/*/consumer/*")
+# A change of these files can add a finding to any file.
+RULES = [".clang-tidy", "tests/house/lint/clang_tidy.py", "tests/house/linter.sh"]
 NARROW_STYLE = "{BasedOnStyle: InheritParentConfig, ColumnLimit: 110, PenaltyExcessCharacter: 1000000}"
+
+
+def not_yet_checked(paths: list[str], release: Changes) -> list[str]:
+    """A release has passed the same rules, so only the files that differ from it need a check."""
+    return paths if release.among(RULES) else release.among(paths)
 
 
 def identity(finding: Finding, tree: Tree) -> tuple[str, str]:

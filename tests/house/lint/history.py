@@ -4,10 +4,15 @@ import shutil
 import subprocess
 import tempfile
 
-from .tools import CACHE, SOURCE, skip
+from .tools import CACHE, HOUSE, SOURCE, skip
 
-# Release 0.3.0. This commit never changes: a later one would hide the findings in between.
+# Release 0.3.0 decides which rules apply to a file. This commit never changes, because a later one would make added files count as old.
 BASELINE = "1c55d5ee"
+
+
+def last_release() -> str:
+    """The commit of the newest release. Releases only add features, so the newest has the largest surface.txt."""
+    return max(HOUSE.parent.glob("released/*/surface.txt"), key=lambda path: path.stat().st_size).parent.name
 
 
 def git(*arguments: str, check: bool = True) -> subprocess.CompletedProcess[str]:
