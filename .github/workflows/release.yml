@@ -1,4 +1,4 @@
-# Releases a tag such as v1.2.3. Each step is a step of scenarios/package/release.sh; see scenarios/package/README.md.
+# Releases a tag such as v1.2.3. It runs all tests, and the other jobs call release.sh. See scenarios/package/README.md.
 name: release
 on:
   push:
@@ -6,6 +6,11 @@ on:
 permissions: {}
 concurrency: release
 jobs:
+  all:
+    uses: ./.github/workflows/all.yml
+    permissions:
+      contents: read
+
   build:
     runs-on: ubuntu-latest
     container:
@@ -41,7 +46,7 @@ jobs:
           path: build/dist/site
 
   publish:
-    needs: build
+    needs: [all, build]
     runs-on: ubuntu-latest
     permissions:
       contents: write
