@@ -11,5 +11,5 @@ if [ ! -x build/release/nines ]; then
   cores=$(nproc)
   say "The first answer takes about $((14 / cores + 1)) minutes on $cores cores, with ccache the next clone's takes less than one. Later answers take seconds."
 fi
-build release
+build release ${NINES_WERROR:+-DNINES_WERROR=$NINES_WERROR}
 exec build/release/nines run camunda-three-zones "$@"

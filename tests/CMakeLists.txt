@@ -17,13 +17,10 @@ endif()
 find_package(GTest REQUIRED)
 add_custom_target(tests)
 
-# What `sh tests/run.sh` builds without options: all but the programs that extra.txt names.
+# `sh tests/run.sh` without options builds only the programs that usual.txt names, and those that its scripts call.
 add_custom_target(tests_usual)
 add_dependencies(tests_usual nines)
-if(TARGET nines_mpi)
-  add_dependencies(tests_usual nines_mpi)
-endif()
-file(STRINGS extra.txt extra_programs REGEX "^tests_")
+file(STRINGS usual.txt usual_programs REGEX "^tests_")
 
 # The tests use the first Python that has the modules of scenarios/packages.txt: Debian's, or one in the PATH, such as that of a conda environment.
 function(nines_has_modules result python)
@@ -59,7 +56,7 @@ function(nines_test_program name files)
   gtest_discover_tests(${name} TEST_PREFIX "${prefix}" DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
                        PROPERTIES ${properties} ENVIRONMENT PYTHON=${PYTHON})
   add_dependencies(tests ${name})
-  if(NOT name IN_LIST extra_programs)
+  if(name IN_LIST usual_programs)
     add_dependencies(tests_usual ${name})
   endif()
 endfunction()

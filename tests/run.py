@@ -47,6 +47,11 @@ class Test:
         suite = self.case.rpartition(".")[0]
         return self.name.partition(suite)[0] + suite if suite else self.name
 
+    @property
+    def is_sanitized(self) -> bool:
+        """A build with sanitizers puts their names before the name of each suite."""
+        return bool(self.case) and not self.case.startswith(self.job)
+
 
 @dataclasses.dataclass
 class Result:
@@ -112,13 +117,14 @@ def listed_in(file: str) -> re.Pattern[str]:
 
 
 def part_of(tests: list[Test], part: str) -> list[Test]:
-    """The tests that extra.txt names, the usual ones, or all. Only the last has those that long.txt names."""
-    extra, long = listed_in("extra.txt"), listed_in("long.txt")
+    """The tests that usual.txt names, the other ones, or all. Only the last part has those that long.txt names."""
+    usual, long = listed_in("usual.txt"), listed_in("long.txt")
 
     def first_part(test: Test) -> str:
         if long.match(test.name):
             return "all"
-        return "extra" if extra.match(test.name) or extra.match(os.path.basename(test.command[0])) else "usual"
+        is_listed = usual.match(test.name) or usual.match(os.path.basename(test.command[0]))
+        return "usual" if is_listed and not test.is_sanitized else "extra"
 
     return [test for test in tests if part in ("all", first_part(test))]
 
@@ -128,7 +134,19 @@ def make_jobs(tests: list[Test], recorded: dict[str, float]) -> list[Job]:
     suites: dict[tuple[str, str], list[Test]] = {}
     for test in tests:
         suites.setdefault((test.command[0], test.job), []).append(test)
-    return sorted((Job(group) for group in suites.values()), key=lambda job: -recorded.get(job.tests[0].job, 0))
+    return sorted((Job(group) for group in suites.values()), key=lambda job: (-recorded.get(job.tests[0].job, 0), job.tests[0].job))
+
+
+def shard_of(jobs: list[Job], number: int, count: int) -> list[Job]:
+    """Deals the jobs out in turn, so that each shard gets its share of the long ones. The scripts that run alone take longest."""
+    return sorted(jobs, key=lambda job: job.place)[number - 1::count]
+
+
+def read_shard(text: str) -> tuple[int, int]:
+    found = re.fullmatch(r"(\d+)/(\d+)", text)
+    if not found or not 1 <= int(found[1]) <= int(found[2]):
+        raise argparse.ArgumentTypeError("expected a shard such as 2/12, counted from 1")
+    return int(found[1]), int(found[2])
 
 
 class Run:
@@ -283,9 +301,10 @@ def main() -> int:
     arguments = argparse.ArgumentParser(prog="tests/run.sh", description="Runs tests that are built.")
     arguments.add_argument("trees", nargs="+", help="build folders")
     arguments.add_argument("--below", action="append", default=[], metavar="FOLDER", help="only tests of this folder, such as models/raft")
-    arguments.add_argument("--part", choices=("usual", "extra", "all"), default="all", help="see extra.txt and long.txt; a folder or -R chooses among all")
+    arguments.add_argument("--part", choices=("usual", "extra", "all"), default="all", help="see usual.txt and long.txt; a folder or -R chooses among all")
     arguments.add_argument("-R", "--tests-regex", default="", help="only tests whose name matches")
     arguments.add_argument("-E", "--exclude-regex", help="no tests whose name matches")
+    arguments.add_argument("--shard", type=read_shard, default=(1, 1), metavar="K/N", help="only the Kth of N shares of the chosen tests")
     arguments.add_argument("-j", "--parallel", type=int, default=len(os.sched_getaffinity(0)), help="how many processes at a time")
     arguments.add_argument("-N", "--show-only", action="store_true", help="list the tests without running them")
     arguments.add_argument("--must-run", metavar="REGEX", help="a skipped test whose name matches counts as failed")
@@ -308,6 +327,9 @@ def main() -> int:
         tests = [test for test in tests if lies_below(test, options.below, cases)]
     elif not options.tests_regex:
         tests = part_of(tests, options.part)
+    recorded = times.read(options.times)
+    jobs = shard_of(make_jobs(tests, recorded), *options.shard)
+    tests = [test for job in jobs for test in job.tests]
     if options.show_only:
         print(*(test.name for test in tests), f"{len(tests)} tests", sep="\n")
         return 0
@@ -315,8 +337,7 @@ def main() -> int:
         print("No test has such a name.\n0 passed, 0 failed")
         return 1
 
-    recorded = times.read(options.times)
-    run = Run(make_jobs(tests, recorded), options.parallel, results, options.must_run)
+    run = Run(jobs, options.parallel, results, options.must_run)
     for name, reason in options.not_built:
         run.add(Result(name, "skipped", 0, reason))
     try:

@@ -1,7 +1,7 @@
 #!/bin/sh
 # The second command of the README: installs what is missing, adds the tests to the build of scenarios/demo.sh and runs them. The last line counts them.
-#   sh tests/run.sh                  the unit, reference, recorded and command-line tests
-#   sh tests/run.sh --extra          the rest of what every change must pass: tests/extra.txt lists it
+#   sh tests/run.sh                  the unit tests, the statistical checks, the recorded clusters and each command: tests/usual.txt lists them
+#   sh tests/run.sh --extra          the other tests that every change must pass
 #   sh tests/run.sh --all            both, and what takes hours; tests/README.md lists it
 #   sh tests/run.sh models/raft      after a change: only the tests of these folders; after --extra, also under the address sanitizer
 # It installs packages as root or through sudo, and daemons only with --extra or --all. With NINES_NO_INSTALL=1 it installs nothing.

@@ -21,7 +21,7 @@ for argument in "$@"; do
   esac
 done
 if [ -n "$listed" ]; then
-  echo '{"testsuites": [{"name": "Suite", "testsuite": [{"name": "Good", "file": "/x/tests/models/raft/a_test.cpp"}]}]}' >"$report"
+  echo '{"testsuites": [{"name": "Suite", "testsuite": [{"name": "Good", "file": "x/tests/models/raft/a_test.cpp"}]}]}' >"$report"
   exit
 fi
 echo "$tests" >>started
@@ -61,6 +61,9 @@ class Runner(unittest.TestCase):
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         return result.stdout
 
+    def listed_tests(self, *options: str) -> list[str]:
+        return self.run_all(*options, "-N", status=0).splitlines()[:-1]
+
     def test_one_process_runs_a_suite_and_another_what_a_crash_left(self) -> None:
         for name in ("Suite.First", "Suite.Crash", "Suite.Bad", "Suite.Skips", "Suite.Last", "Other.Good"):
             self.case(name)
@@ -99,21 +102,35 @@ class Runner(unittest.TestCase):
         self.assertEqual(said.splitlines()[-1], "0 passed, 1 failed, 1 skipped")
 
     def test_each_test_is_in_one_part_and_a_name_finds_it_in_both(self) -> None:
-        self.case("Suite.Good")
-        self.script("browser.film", "true")
-        self.assertEqual(self.run_all("--part", "usual", "-N", status=0), "Suite.Good\n1 tests\n")
-        self.assertEqual(self.run_all("--part", "extra", "-N", status=0), "browser.film\n1 tests\n")
-        self.assertEqual(self.run_all("--part", "usual", "-R", "film", "-N", status=0), "browser.film\n1 tests\n")
+        (self.tree / "tests_sim").symlink_to("program")
+        for prefix in ("", "thread."):
+            self.script(prefix + "Suite.Good", f"{self.tree}/tests_sim --gtest_filter=Suite.Good")
+        self.script("real.etcd.recorded", "true")
+        self.script("unlisted.script", "true")
+        self.assertCountEqual(self.listed_tests("--part", "usual"), ["Suite.Good", "real.etcd.recorded"])
+        self.assertCountEqual(self.listed_tests("--part", "extra"), ["thread.Suite.Good", "unlisted.script"])
+        self.assertEqual(self.listed_tests("--part", "usual", "-R", "script"), ["unlisted.script"])
 
     def test_a_long_test_runs_only_with_all_or_by_name(self) -> None:
-        self.case("PlantedOmission.OfTheWaitOfNewMembersIsNoticed")
-        for options, count in (("--part usual", 0), ("--part extra", 0), ("--part all", 1), ("--part extra -R Omission", 1)):
-            self.assertEqual(self.run_all(*options.split(), "-N", status=0).splitlines()[-1], f"{count} tests")
+        self.script("consumer.portable", "true")
+        for options, count in (("--part usual", 0), ("--part extra", 0), ("--part all", 1), ("--part extra -R portable", 1)):
+            self.assertEqual(len(self.listed_tests(*options.split())), count)
+
+    def test_shards_run_each_test_once_and_share_the_long_scripts(self) -> None:
+        for number in range(6):
+            self.case(f"Suite{number}.Good")
+            self.case(f"Suite{number}.Other")
+            self.script(f"Suite{number}_long", "true", "RUN_SERIAL ON")
+        shards = [self.listed_tests("--shard", f"{number}/3") for number in (1, 2, 3)]
+        self.assertCountEqual(sum(shards, []), self.listed_tests())
+        self.assertEqual([sum(name.endswith("_long") for name in shard) for shard in shards], [2, 2, 2])
+        for wrong in ("0/3", "4/3", "2"):
+            self.run_all("--shard", wrong, status=2)
 
     def test_tests_are_chosen_by_name_and_by_folder(self) -> None:
         self.case("Suite.Good")
         self.case("Suite.Other")
-        self.script("golden.traces", "sh /x/tests/golden/traces_test.sh")
+        self.script("golden.traces", "sh x/tests/golden/traces_test.sh")
         self.assertEqual(self.run_all("-R", "Suite", "-E", "Other", "-N", status=0), "Suite.Good\n1 tests\n")
         self.assertEqual(self.run_all("--below", "models/raft", "-N", status=0), "Suite.Good\n1 tests\n")
         self.assertEqual(self.run_all("--below", "tests/golden/", "-N", status=0), "golden.traces\n1 tests\n")

@@ -102,7 +102,7 @@ await shows(guest, '#take h1', /^etcd-3.6.*berlin/);
 const advised = await saved_file(guest, folder, () => user_of(guest).press('Save the scenario'));
 is(guest, await guest.locator('#take textarea').inputValue(), readFileSync(advised, 'utf8'), 'the design under "Take it away"');
 
-// Work that a release saved opens whole: saving it again loses nothing. So do the links with a whole scenario.
+// Work that a release saved opens and saves again without loss. A release's link gives the scenario that it contains.
 const released = new URL('../released/', import.meta.url),
   files_of_releases = name => readdirSync(released).map(one => new URL(`${one}/${name}`, released)).filter(existsSync).map(file => readFileSync(file, 'utf8')),
   inputs = ({letter, name, scenario, imported}) => [letter, name, scenario, imported],

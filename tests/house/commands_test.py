@@ -131,6 +131,15 @@ class Installing(Machine):
             self.mock("python3", f'case "$*" in *{part}*) echo 3 passed, 1 failed; exit 1 ;; esac; echo 4 passed, 0 failed, 2 skipped')
             self.assertEqual(self.call("bash .ci/run", status=1).splitlines()[-1], "7 passed, 1 failed, 2 skipped")
 
+    def test_ci_builds_the_demo_for_the_tests_and_prints_the_times(self) -> None:
+        self.mock("id", "echo 0")
+        self.has_libraries()
+        said = self.call("bash .ci/run")
+        self.assertIn("cmake --preset release -DNINES_WERROR=ON", self.calls)
+        self.assertEqual(re.findall(r"(?m)^(.+) took \d+ s\.$", said), ["sh scenarios/demo.sh", "sh tests/run.sh", "sh tests/run.sh --extra"])
+        self.mock("../build/release/nines", "exit 1")
+        self.assertIn("1 failed: the demo", self.call("bash .ci/run", status=1))
+
     def test_without_clang_the_address_sanitizer_is_skipped(self) -> None:
         self.has_libraries()
         self.assertIn("Tests are skipped if", self.call("sh tests/run.sh --extra"))

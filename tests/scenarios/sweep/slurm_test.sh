@@ -4,7 +4,7 @@
 . "$(dirname "$0")/sweeps.sh"
 for program in slurmctld slurmd sbatch squeue scontrol scancel sinfo munged mungekey munge; do
   if ! PATH="$PATH:/usr/sbin" command -v $program >/dev/null 2>&1; then
-    echo "skipped: $program is not installed; tests/run.sh --all installs Slurm"
+    echo "skipped: $program is not installed; tests/run.sh --extra installs Slurm"
     exit 77
   fi
 done

@@ -11,7 +11,7 @@
 #include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
-namespace rare_figures_test {
+namespace rare_coverage_test {
 
 struct Coverage {
   int covered = 0, refused = 0, seeds = 0;
@@ -82,5 +82,5 @@ TEST(RareEvents, BySplittingAreCoveredToo) {
   expect_honest(coverage(test::Majority(3, Law::weibull_with_mean(500h, 0.7), test::long_repair(5h)), options, 100), 0.88);
 }
 
-}  // namespace rare_figures_test
+}  // namespace rare_coverage_test
 }  // namespace nines::analysis

@@ -10,9 +10,10 @@
 #include "tests/analysis/worlds.hpp"
 
 namespace nines::analysis {
-namespace coverage_figures_test {
+namespace summary_coverage_test {
 
 using namespace test;
+using test::Draws;
 
 TEST(CompoundPoisson, ItsLimitsCoverWhateverTheRateAndTheBudget) {
   constexpr int experiments = 250;
@@ -69,5 +70,5 @@ TEST(Summary, TheIntervalOfUptimeCovers) {
   EXPECT_GE(covered, (0.95 - 4 * 0.00975) * experiments);  // False alarm below 3e-5.
 }
 
-}  // namespace coverage_figures_test
+}  // namespace summary_coverage_test
 }  // namespace nines::analysis
