@@ -15,17 +15,18 @@
 namespace nines::reference {
 namespace raft_closed_form_test {
 
-constexpr Duration unit = 1s;
+constexpr Duration unit = 1s, tick = unit / 10;
 constexpr std::uint64_t seed = 9;
 const Known formulas{"Raft's election as a formula: first timeout, split votes, duration", "Ongaro's thesis, chapter 9"};
 
-std::shared_ptr<const world::Plan> plan_of(std::size_t servers, double latency) {
+std::shared_ptr<const world::Plan> plan_of(std::size_t servers, double latency, raft::TimeoutLaw law = raft::TimeoutLaw::uniform) {
   raft::Profile ideal;
   ideal.name = "ideal";
   ideal.heartbeat = unit / 2;
   ideal.election_timeout = unit;
   ideal.election_timeout_max = 2 * unit;
-  ideal.timeout_law = raft::TimeoutLaw::uniform;
+  ideal.timeout_law = law;
+  if (law == raft::TimeoutLaw::ticks) ideal.tick = tick;
   ideal.candidate_yields = false;
   world::Options options = testing_worlds::cluster(servers, 1, 1, servers, ideal);
   options.topology.same_zone = testing_worlds::constant_delay(from_seconds(latency * seconds(unit)));
@@ -69,8 +70,8 @@ Elections after_crash(std::size_t servers, std::size_t failed, double latency, s
 }
 
 // All servers start at once: the rows without a failed server. The formula's heartbeat, a quarter of a unit ago on average, is missing.
-Elections after_start(std::size_t servers, double latency, std::uint64_t wanted) {
-  const auto plan = plan_of(servers, latency);
+Elections after_start(std::size_t servers, double latency, std::uint64_t wanted, raft::TimeoutLaw law = raft::TimeoutLaw::uniform) {
+  const auto plan = plan_of(servers, latency, law);
   Elections all;
   std::uint64_t splits = 0;
   for (std::uint64_t k = 0; k < wanted; ++k) {
@@ -159,6 +160,18 @@ TEST(RaftClosedForm, TheFirstOfSeveralTimeoutsIsTheLeastOfAsManyUniformNumbers) 
     distances.see(distance, limit, name_of(servers, failed));
   }
   record_trust(formulas, counted(std::size(servers_and_failed), "groups"), {distances});
+}
+
+// etcd waits for 10 to 19 ticks, and the first tick comes after a uniform part of the interval. So its timeout is uniform too, but one tick shorter.
+// The margin is five standard errors, which gives a false alarm less than once in a million seeds.
+TEST(RaftClosedForm, ATimeoutThatIsCountedInTicksIsOneTickShorter) {
+  for (const std::size_t servers : {3U, 5U}) {
+    const auto s = static_cast<double>(servers);
+    const std::vector<double> first = after_start(servers, 0.1, 5'000, raft::TimeoutLaw::ticks).first_timeout;
+    ASSERT_EQ(first.size(), 5'000U);
+    const double deviation = std::sqrt(s / (s + 2)) / (s + 1);
+    EXPECT_NEAR(mean_of(first), 1 - units(tick) + 1 / (s + 1), 5 * deviation / std::sqrt(5'000.0)) << servers << " servers";
+  }
 }
 
 // Splits within 3 %, or within four standard errors of what 100,000 elections can tell where splits are rare: 3 % is at least three standard
