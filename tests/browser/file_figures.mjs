@@ -1,4 +1,4 @@
-// nines.html has the figures of `nines run --method exact`: node file_figures.mjs [NAME...]. Without names, for all that the solver takes of the library.
+// nines.html has the figures of `nines run --method auto`: node file_figures.mjs [NAME...]. Without names, for all that the solver takes of the library.
 // Logarithms and sorting differ between the two standard libraries, so sampled figures need only agree within their intervals.
 import {spawnSync} from 'node:child_process';
 import {check, finish, launch} from './browser.mjs';
@@ -12,9 +12,11 @@ const browser = await launch(),
 const is_close = (a, b) => a === b || (a !== null && b !== null && Math.abs(a - b) <= 1e-9 * Math.abs(b));
 const is_within = (value, {low, high}) => value !== null && (low !== null || high !== null) && (low ?? -Infinity) <= value && value <= (high ?? Infinity);
 
+const run = (library, method) => spawnSync(process.env.NINES, ['run', library, '--method', method, '--format', 'json'], {encoding: 'utf8'});
+
 const counts = {scenarios: 0, figures: 0, equal: 0};
 for (const library of names) {
-  const {stdout, stderr, status} = spawnSync(process.env.NINES, ['run', library, '--method', 'exact', '--format', 'json'], {encoding: 'utf8'});
+  const {stdout, stderr, status} = run(library, 'exact');
   if (!stdout) {
     check(status === 3, `${library} ends with ${status}: ${stderr}`);
     console.log(`${library} cannot be solved`);
@@ -25,7 +27,7 @@ for (const library of names) {
   if (!answer) continue;
   const {metrics} = JSON.parse(answer.report).answers[0].run;
   ++counts.scenarios;
-  for (const [name, native] of Object.entries(JSON.parse(stdout).metrics)) {
+  for (const [name, native] of Object.entries(JSON.parse(run(library, 'auto').stdout).metrics)) {
     const value = metrics[name]?.value;
     check(is_close(value, native.value) || is_within(value, native), `${library}: ${name} is ${value}, not ${native.value} (${native.low} to ${native.high})`);
     ++counts.figures;
