@@ -23,7 +23,7 @@ install(FILES LICENSE DESTINATION ${doc}/nines RENAME copyright COMPONENT cli)
 install(FILES README.md DESTINATION ${doc}/nines COMPONENT cli)
 # The pages keep their folders from the source tree, so that links between them work.
 install(DIRECTORY scenarios/guide scenarios/ci DESTINATION ${doc}/nines/scenarios COMPONENT cli)
-foreach(folder models models/world analysis tests tests/real/catch_up tests/real/members tests/reference/coverage scenarios/catalog scenarios/library
+foreach(folder bench models models/world analysis tests tests/real/catch_up tests/real/members tests/reference/coverage scenarios/catalog scenarios/library
                models/workload analysis/exact analysis/rare analysis/stats scenarios/compare scenarios/import scenarios/run)
   install(FILES ${folder}/README.md DESTINATION ${doc}/nines/${folder} COMPONENT cli)
 endforeach()
