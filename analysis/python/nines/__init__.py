@@ -4,6 +4,8 @@
     nines.run("camunda-three-zones", set={"cluster.partitions": 6}, method="exact")["uptime.all"].value
     nines.run(["clusters/", "etcd-five-nodes"], method="exact")["uptime.all"]  # A DataFrame.
     designs = nines.sweep("camunda-three-zones", vary={"replicas": [1, 3]}, method="exact")
+    designs.board()  # What each design gives for its price.
+    designs.plot_board()
     designs.to_dataframe()
     designs.plot(x="cost.month", y="downtime.minutes_per_year")
     nines.explain(designs)  # Its best design.

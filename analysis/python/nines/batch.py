@@ -6,7 +6,8 @@ import numpy as np
 import pandas as pd
 
 from . import frames, stored
-from .errors import AlarmWarning, NinesWarning
+from .board import Board, as_frame
+from .errors import AlarmWarning, NinesWarning, UsageError
 
 _TEXTS = ("name", "product", "commands", "status", "error")
 
@@ -30,12 +31,24 @@ def of_json(batch: dict[str, Any]) -> pd.DataFrame:
     rows = batch["scenarios"]
     results = [row["result"] or {"scenario": {"name": ""}, "alarms": [], "metrics": {}} for row in rows]
     frame = frames.of_evaluations([{"name": row["scenario"], "alarms": result["alarms"], "metrics": result["metrics"]}
-                                   for row, result in zip(rows, results)], intervals=True)
+                                   for row, result in zip(rows, results)], intervals=True).copy()  # Or pandas warns of fragments.
     frame.insert(1, "name", [result["scenario"]["name"] for result in results])
     for position, name in enumerate((*_TEXTS[1:], "exit_code"), start=2):
         frame.insert(position, name, [row[name] for row in rows])
     frame.attrs["axes"] = ["scenario"]
     return frame.rename(columns={"design": "scenario"}).set_index("scenario")
+
+
+def with_board(frame: pd.DataFrame, board: Board | None) -> pd.DataFrame:
+    """Gives this one frame the method `board()`. In `attrs`, a board would make pandas.concat drop the units of two batches."""
+    def board_of_batch() -> pd.DataFrame:
+        """What each scenario gives for its price, with the columns of `Result.board()`."""
+        if not board:
+            raise UsageError("this file does not store the board of its batch: run the batch again, or open its .json file")
+        return as_frame(board)
+
+    object.__setattr__(frame, "board", board_of_batch)
+    return frame
 
 
 def warn_of_rows(frame: pd.DataFrame, stacklevel: int) -> None:

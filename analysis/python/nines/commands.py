@@ -180,7 +180,7 @@ def _batch(scenarios: Sequence[Scenario], options: dict[str, Any], out: Out, pro
         operands = [_operand("batch", scenario, folder, number) for number, scenario in enumerate(scenarios, start=1)]
         hdf5 = folder / "out.h5"  # It has a name of its own, so that a file of an earlier run is never taken for the answer.
         # A scenario that is named twice is answered once. So a list of one gives a batch too.
-        words = [*operands, *(operands if len(operands) == 1 else []), *arguments.options({**options, "out": [*asked, hdf5]})]
+        words = [*operands, *(operands if len(operands) == 1 else []), *arguments.options({**options, "out": [*asked, hdf5, folder / "out.json"]})]
         with (folder / "stdin").open("w+b") as stdin, (folder / "stdout").open("wb") as stdout:
             ended = process.call(["run", *words], stdin, stdout, ProgressLine("run", False if options.get("quiet") else progress))
         messages = ended.messages.replace(f"{folder}/", "")
@@ -188,12 +188,13 @@ def _batch(scenarios: Sequence[Scenario], options: dict[str, Any], out: Out, pro
             raise failure(ended.exit_code, messages)
         frame = batch.of_hdf5(hdf5.read_bytes()).rename(index=lambda path: path.removeprefix(f"{folder}/"))
         frame["error"] = frame["error"].str.replace(f"{folder}/", "", regex=False)
+        board = json.loads(_content(folder / "out.json").decode(errors="replace") or "{}").get("board")
         _forget_folder(asked, folder)
         if ended.exit_code == 8 and not (frame["exit_code"] == 8).any():  # A file of out= was not written.
             raise failure(ended.exit_code, messages)
     recall.warn_of_messages(messages, stacklevel=3)
     batch.warn_of_rows(frame, stacklevel=4)
-    return frame
+    return batch.with_board(frame, board)
 
 
 def _files(out: Out, command: str) -> list[pathlib.Path]:

@@ -10,6 +10,7 @@ import numpy as np
 import pandas as pd
 
 from . import frames, recall, stored
+from .board import Board
 from .errors import Error, NinesWarning, UsageError, unknown
 from .recall import Design
 from .results import Result
@@ -22,9 +23,9 @@ class Designs(Result):
     def to_dataframe(self, intervals: bool = False) -> pd.DataFrame:
         """One row for each design: its axes, `verdict`, `alarms` and its metrics. A metric that no design has is left out.
 
-        `design_verdict` is the program's verdict from expectations and alarms together; `verdict` is about the expectations alone.
-        A sweep and an advice also have `best` (the answer recommends it), `shortlist` (it is not ruled out, and no other design beats its
-        whole scorecard) and `frontier` (no other design beats it in cost, downtime, quorum losses and throughput).
+        `design_verdict` is the program's verdict from expectations and alarms together. A sweep and an advice also have `best` (the
+        program's choice) and `shortlist` (it is not ruled out, and no other design beats its whole scorecard).
+        The older columns `verdict` (expectations alone) and `frontier` (four figures alone) remain for compatibility.
         `intervals` adds METRIC.low and .high (95 %), and .band_low and .band_high (the range of the inputs).
         `attrs["units"]` has the unit of each column. An axis with a unit holds seconds, bytes or a rate per second,
         and AXIS.label holds the value as written.
@@ -64,12 +65,15 @@ class Designs(Result):
     __iter__ = None  # Without this, Python would iterate with __getitem__(0), __getitem__(1) and so on.
 
     def plot(self, x: str = "cost.month", y: str = "downtime.minutes_per_year", ax: Any = None) -> Any:
-        """Draws one axis or metric against another, with a marker for each `design_verdict`.
+        """Draws one axis or metric against another, with a marker for each `design_verdict`, the target, the frontier and the best design.
 
         Without `ax`, each set of conditions, such as a load, gets a panel. Returns the first matplotlib Axes; its `figure` has all.
         """
         from .plot import scatter
-        return scatter(self.to_dataframe(intervals=True), x, y, self.title + self._scope_said(), ax)
+        return scatter(self.to_dataframe(intervals=True), x, y, self.title + self._scope_said(), ax, self._board_if_any())
+
+    def _why_no_board(self) -> str:
+        return "this result has no board, because an earlier release wrote it: run the command again, or use to_dataframe()"
 
     def _scope_said(self) -> str:
         """What a title must add if a verdict leaves out something that may matter."""
@@ -118,12 +122,33 @@ class _Searched(Designs):
         best = super().scenario()
         if row is None:
             return best
-        with stored.opened(self._file()) as file:
-            points = np.flatnonzero(file["included"][...])
+        points = self._points()
         index = row.name if isinstance(row, pd.Series) else row
         if isinstance(index, bool) or not isinstance(index, (int, np.integer)) or not 0 <= index < len(points):
             raise UsageError(f"scenario() takes one row of to_dataframe() or its index, from 0 to {len(points) - 1}")
         return Design(f"design {index}", best.source, int(points[index]))
+
+    def plot_board(self) -> Any:
+        """Draws downtime, quorum loss and throughput against the cost, for all designs. Returns the matplotlib Figure."""
+        if self.hdf5 is None:
+            return super().plot_board()
+        from .plot_board import charts
+        return charts(self._board(), self.to_dataframe(), self._points())
+
+    def _points(self) -> Any:
+        """The program's number of each row."""
+        with stored.opened(self._file()) as file:
+            return np.flatnonzero(file["included"][...])
+
+    def _board(self) -> Board:
+        """An .h5 file does not store the board of a sweep, so the program computes it."""
+        if not self.json and self.hdf5 is not None and self._report.get("board"):
+            return dict(self._report["board"])
+        return super()._board()
+
+    @functools.cached_property
+    def _report(self) -> dict[str, Any]:
+        return dict(json.loads(self._stored().printed("--format=json")))
 
     @functools.cached_property
     def _standings(self) -> list[dict[str, Any]] | None:
@@ -134,7 +159,7 @@ class _Searched(Designs):
             if frames.has_standings(file):
                 return None
         try:
-            return list(json.loads(self._stored().printed("--format=json"))["designs"])
+            return list(self._report["designs"])
         except Error as error:
             warnings.warn(f"the columns {', '.join(frames.STANDINGS)} are missing: {error}", NinesWarning, stacklevel=4)
             return None
@@ -173,7 +198,7 @@ class Sweep(_Searched):
     def _is_each_design_ruled_out(self) -> bool:
         """A design must fit under all conditions."""
         frame = self._frame
-        ruled_out = frames.design_verdicts(frame).isin(["not met", "not supported", "cannot work"])
+        ruled_out = frames.design_verdicts(frame).isin(frames.RULED_OUT)
         choices = [frame[axis] for axis in frame.attrs["axes"] if axis not in frame.attrs["conditions"]]
         return bool(ruled_out.groupby(choices).any().all() if choices else ruled_out.any())
 
@@ -203,6 +228,14 @@ class Advice(_Searched):
         if self.hdf5 is None:
             return None
         return "passed" if (self._frame.verdict == "passed").any() else "failed"
+
+    def _why_no_board(self) -> str:
+        return ("this advice has no board, because it has no alternative or an earlier release wrote it: "
+                "read `design` and to_dataframe(), or ask for the advice again")
+
+    def _says_more_than_its_board(self) -> bool:
+        """The board does not say how to build the recommended design."""
+        return True
 
     def _alarms(self) -> list[Alarm]:
         """Those of the recommended design. The column `alarms` has those of the others."""

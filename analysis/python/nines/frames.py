@@ -14,6 +14,7 @@ from .values import LIMITS, Alarm
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
 # Columns, and the keys that the program has for them.
 STANDINGS = {"design_verdict": "verdict", "frontier": "frontier", "best": "best", "shortlist": "shortlist"}
+RULED_OUT = ("not met", "not supported", "cannot work")
 _VERDICT_WORDS = {"met": "met", "passed": "met", "undecided": "undecided", "missed": "not met", "failed": "not met",
                   "unsupported": "not supported", "cannot_work": "cannot work"}
 
@@ -65,6 +66,25 @@ def design_verdicts(frame: pd.DataFrame) -> pd.Series:
     words = frame.get("design_verdict", outcomes).map(_VERDICT_WORDS).fillna("not judged")
     has_no_requirements = (outcomes == "none") | frame.index.isin(frame.attrs.get("not_judged", []))
     return words.mask((words == "met") & has_no_requirements, "not judged")
+
+
+def verdict_word(key: str) -> str:
+    return _VERDICT_WORDS.get(key, "not judged")
+
+
+def axis_words(frame: pd.DataFrame, axes: list[str]) -> pd.Series:
+    """The values of these axes in each row: "replicas 3, load 5/s"."""
+    names = pd.Series("", index=frame.index, dtype=object)
+    for axis in axes:
+        before = ("" if axis == axes[0] else ", ") + ("" if axis == "design" else _short(axis, axes) + " ")
+        names = names + before + frame.get(axis + ".label", frame[axis]).astype(str)
+    return names
+
+
+def _short(axis: str, axes: list[str]) -> str:
+    """The last part of a path, unless another axis ends in it too."""
+    last = axis.rsplit(".", 1)[-1]
+    return last if sum(other.rsplit(".", 1)[-1] == last for other in axes) == 1 else axis
 
 
 def _name_of_axis(variable: Any) -> str:

@@ -61,7 +61,7 @@ def _of_hdf5(content: bytes) -> Result | pd.DataFrame:
         names = set(file.variables)
         if str(stored.attribute(file, "source")).startswith("nines "):
             if batch.is_batch(file):
-                return batch.of_hdf5(content)
+                return batch.with_board(batch.of_hdf5(content), None)
             if {"included", "expectations", "replications"} <= names:
                 is_advice = stored.attribute(file, "command").split()[:2] == ["nines", "advise"]
                 return Advice(hdf5=content) if is_advice else Sweep(hdf5=content)
@@ -84,9 +84,11 @@ def _of_json(content: bytes) -> Result | pd.DataFrame:
     if data.get("schema_version") != 1:
         raise FileError(f"it has schema version {data.get('schema_version')}, and this package reads version 1")
     if "scenarios" in data and "counts" in data:
-        return batch.of_json(data)
+        return batch.with_board(batch.of_json(data), data.get("board"))
     result = next((kind for key, kind in _KINDS.items() if key in data), Result)(data)
     repr(result)  # Reads the answer and the designs.
+    if data.get("board"):
+        result.board(), result._repr_html_()
     if isinstance(result, Run):
         len(result), result.expectations
     return result

@@ -1,15 +1,15 @@
-"""Draws designs with matplotlib."""
+"""Draws one column of the designs against another."""
 import math
 import re
 from typing import Any
 
 import matplotlib.pyplot as plt
-import matplotlib.ticker
-import numpy as np
 import pandas as pd
 
+from . import guides, labels
+from .board import Board
 from .errors import unknown
-from .frames import design_verdicts
+from .frames import RULED_OUT, axis_words, design_verdicts
 
 # Markers differ in shape too. The colours are from Okabe and Ito's palette for colour-blind readers.
 _STYLES = {"not met": ("x", "#d55e00"), "not supported": ("P", "#d55e00"), "cannot work": ("X", "#d55e00"),
@@ -17,37 +17,49 @@ _STYLES = {"not met": ("x", "#d55e00"), "not supported": ("P", "#d55e00"), "cann
 _MOST_LABELS, _MOST_ERROR_BARS, _MOST_PANELS, _PANELS_IN_A_ROW = 12, 200, 24, 3
 
 
-def scatter(frame: pd.DataFrame, x: str, y: str, title: str, ax: Any) -> Any:
-    """`frame` is the DataFrame of a result, with intervals. Returns the first panel."""
+def scatter(frame: pd.DataFrame, x: str, y: str, title: str, ax: Any, board: Board | None) -> Any:
+    """`frame` is the DataFrame of a result, with intervals. `board` has the targets. Returns the first panel."""
     for column in (x, y):
         if column not in frame:
             raise unknown("column", column, frame)
     axes = [axis for axis in frame.attrs["axes"] if axis not in (x, y)]
     conditions = [axis for axis in axes if axis in frame.attrs.get("conditions", []) and axis != "repeat"]
-    headings = _names(frame, conditions)
-    count = headings.nunique()
+    headings = axis_words(frame, conditions)
+    count, is_own_figure = headings.nunique(), ax is None
     if ax is not None or not 1 < count <= _MOST_PANELS:
-        ax = ax or plt.subplots(figsize=(8, 5), layout="constrained")[1]
+        ax = ax or plt.subplots(figsize=(9, 6), layout="constrained")[1]
         panels, titles = {ax: frame.index}, [title]
     else:
         titles = list(headings.unique())
         panels = {panel: frame.index[headings == heading] for panel, heading in zip(_panels(count, title), titles)}
         axes = [axis for axis in axes if axis not in conditions]
+    frame = _with_standings(frame, board)
+    xs, ys = (_values(frame, column)[0].rename(column) for column in (x, y))
     for (panel, rows), heading in zip(panels.items(), titles):
-        _draw_panel(panel, frame, rows, x, y)
-        panel.set_title(heading.replace("$", r"\$"))
-    xs, ys = _values(frame, x)[0], _values(frame, y)[0]
-    for panel, rows in panels.items():  # Names need the final limits, which the panels share.
-        _name_designs(panel, frame.loc[rows[xs[rows].notna() & ys[rows].notna()]], xs, ys, axes)
+        targets = _draw_panel(panel, frame, rows, x, y, board)
+        names = _draw_standings(panel, frame.loc[rows], xs, ys, axes, has_one_frontier=headings[rows].nunique() == 1)
+        labels.write(panel, targets + names)
+        panel.set_title(labels.literal(heading))
+        below = {"loc": "upper center", "bbox_to_anchor": (0.5, -0.12), "ncol": 4 if len(panels) == 1 else 2, "frameon": False}
+        panel.legend(fontsize=8, **(below if is_own_figure else {}))
     return next(iter(panels))
+
+
+def _with_standings(frame: pd.DataFrame, board: Board | None) -> pd.DataFrame:
+    """A comparison has its shortlist and its named designs only in its board."""
+    if board is None or frame.attrs["axes"] != ["design"] or board["axes"]:
+        return frame
+    rows = board["rows"]
+    return frame.assign(shortlist=frame["design"].isin([row["name"] for row in rows if row["shortlist"]]),
+                        best=frame["design"].isin([row["name"] for row in rows if row["standing"]][:1]))
 
 
 def _panels(count: int, title: str) -> list[Any]:
     """A new figure with so many panels, which share their scales."""
     columns = min(count, _PANELS_IN_A_ROW)
     rows = math.ceil(count / columns)
-    figure, grid = plt.subplots(rows, columns, figsize=(5 * columns, 4.5 * rows), sharex=True, sharey=True, layout="constrained")
-    figure.suptitle(title.replace("$", r"\$"))
+    figure, grid = plt.subplots(rows, columns, figsize=(5 * columns, 5.5 * rows), sharex=True, sharey=True, layout="constrained")
+    figure.suptitle(labels.literal(title))
     for panel in grid.flat[count:]:
         panel.remove()
     for panel in figure.axes:
@@ -55,8 +67,8 @@ def _panels(count: int, title: str) -> list[Any]:
     return list(figure.axes)
 
 
-def _draw_panel(ax: Any, frame: pd.DataFrame, own: pd.Index, x: str, y: str) -> None:
-    """Draws the rows `own`, on scales that suit all rows."""
+def _draw_panel(ax: Any, frame: pd.DataFrame, own: pd.Index, x: str, y: str, board: Board | None) -> list[labels.Label]:
+    """Draws the rows `own`, on scales that suit all rows. Returns the labels of the targets."""
     (xs, x_label), (ys, y_label) = _values(frame, x), _values(frame, y)
     known = xs.notna() & ys.notna()
     drawn = known & frame.index.isin(own)
@@ -68,32 +80,31 @@ def _draw_panel(ax: Any, frame: pd.DataFrame, own: pd.Index, x: str, y: str) -> 
 
     for verdict, (marker, colour) in _STYLES.items():
         if (rows := drawn & (verdicts == verdict)).any():
-            ax.scatter(xs[rows], ys[rows], s=size, marker=marker, color=colour, zorder=3, label=f"{verdict}: {rows.sum():,}")
+            ax.scatter(xs[rows], ys[rows], s=size, marker=marker, color=colour, zorder=3.3, label=f"{verdict}: {rows.sum():,}",
+                       alpha=0.3 if verdict in ("not supported", "cannot work") else 1)
     if (rows := drawn & (frame.alarms != "none")).any():
-        ax.scatter(xs[rows], ys[rows], s=4 * size, marker="s", facecolors="none", edgecolors="black", label=f"with an alarm: {rows.sum():,}")
+        ax.scatter(xs[rows], ys[rows], s=2.5 * size, marker="s", facecolors="none", edgecolors="0.6", label=f"with an alarm: {rows.sum():,}")
     if missing := len(own) - drawn.sum():
         ax.plot([], [], " ", label=f"not drawn, no value: {missing:,}")
     if drawn.sum() <= _MOST_ERROR_BARS:
         _draw_intervals(ax, frame[drawn], (x, xs[drawn]), (y, ys[drawn]))
 
-    _scale(ax.set_xscale, ax.xaxis, xs[known])
-    _scale(ax.set_yscale, ax.yaxis, ys[known])
     ax.margins(0.1)
-    ax.set(xlabel=x_label, ylabel=y_label)
+    ax.set(xlabel=labels.literal(x_label), ylabel=labels.literal(y_label))
     ax.grid(alpha=0.3)
-    ax.legend()
+    return guides.draw_axis(ax, "x", x, xs[known], board) + guides.draw_axis(ax, "y", y, ys[known], board)
 
 
 def _values(frame: pd.DataFrame, column: str) -> tuple[pd.Series, str]:
     """The values to draw and the label of their axis. An axis that is written in one unit, such as "3/year", is drawn in that unit."""
     values, unit = frame[column], frame.attrs["units"].get(column, "")
     if column + ".label" in frame:
-        labels = frame[column + ".label"]
-        written = {label: re.fullmatch(r"([-+]?[\d.]+(?:[eE][-+]?\d+)?) ?(.*)", label) for label in labels.unique()}
+        texts = frame[column + ".label"]
+        written = {label: re.fullmatch(r"([-+]?[\d.]+(?:[eE][-+]?\d+)?) ?(.*)", label) for label in texts.unique()}
         parts = {label: match.groups() for label, match in written.items() if match}
         units = {written_unit for _, written_unit in parts.values()}
         if len(parts) == len(written) and len(units) == 1:
-            values, unit = labels.map({label: float(number) for label, (number, _) in parts.items()}), re.sub("^/", "1/", units.pop())
+            values, unit = texts.map({label: float(number) for label, (number, _) in parts.items()}), re.sub("^/", "1/", units.pop())
     return values, column if unit in ("", "1", column) else f"{column} ({unit})"
 
 
@@ -106,55 +117,16 @@ def _draw_intervals(ax: Any, frame: pd.DataFrame, x: tuple[str, pd.Series], y: t
             label = "_repeated"  # The legend skips labels with a leading underscore.
 
 
-def _scale(set_scale: Any, axis: Any, values: pd.Series) -> None:
-    """A logarithmic scale if the values span more than a factor of 50. Ticks are plain numbers, without an offset."""
-    if values.dtype == object or values.empty:
-        return
-    if values.min() > 0 and values.max() > 50 * values.min():
-        set_scale("log")
-        if values.max() < 1000 * values.min():
-            axis.set_major_locator(matplotlib.ticker.LogLocator(subs=(1, 2, 5)))
-    elif values.dtype.kind == "i":
-        axis.set_major_locator(matplotlib.ticker.MaxNLocator(integer=True))
-    axis.set_major_formatter(lambda value, _: np.format_float_positional(value, precision=10, fractional=False, trim="-"))
-
-
-def _name_designs(ax: Any, frame: pd.DataFrame, xs: pd.Series, ys: pd.Series, axes: list[str]) -> None:
-    """Writes the values of the axes next to each design, towards the middle of the picture and clear of the other names.
-
-    Of many designs, only the shortlist or the best one is named.
-    """
-    for column in ("shortlist", "best"):
-        if len(frame) > _MOST_LABELS and column in frame and frame[column].dtype == bool:
-            frame = frame[frame[column]]
-    if len(frame) > _MOST_LABELS:
-        return
-    names = _names(frame, axes)
-    middle = ax.transAxes.transform((0.5, 0.5))[0]
-    ax.autoscale_view()
-    taken: list[tuple[bool, float]] = []  # The side and the height of each name, in points.
-    for row in ys[frame.index].sort_values().index:
-        place = (np.ravel(ax.convert_xunits(xs[row]))[0], np.ravel(ax.convert_yunits(ys[row]))[0])
-        across, up = ax.transData.transform(place)
-        is_left, own = across < middle, up * 72 / ax.figure.dpi
-        height = own
-        while any(side == is_left and abs(other - height) < 9 for side, other in taken):
-            height += 1
-        taken.append((is_left, height))
-        ax.annotate(names[row].replace("$", r"\$"), place, xytext=(8 if is_left else -8, 4 + height - own), textcoords="offset points",
-                    ha="left" if is_left else "right", fontsize=8)
-
-
-def _names(frame: pd.DataFrame, axes: list[str]) -> pd.Series:
-    """The values of these axes in each row: "replicas 3, load 5/s"."""
-    names = pd.Series("", index=frame.index, dtype=object)
-    for axis in axes:
-        before = ("" if axis == axes[0] else ", ") + ("" if axis == "design" else _short(axis, axes) + " ")
-        names = names + before + frame.get(axis + ".label", frame[axis]).astype(str)
-    return names
-
-
-def _short(axis: str, axes: list[str]) -> str:
-    """The last part of a path, unless another axis ends in it too."""
-    last = axis.rsplit(".", 1)[-1]
-    return last if sum(other.rsplit(".", 1)[-1] == last for other in axes) == 1 else axis
+def _draw_standings(ax: Any, frame: pd.DataFrame, xs: pd.Series, ys: pd.Series, axes: list[str], has_one_frontier: bool) -> list[labels.Label]:
+    """Draws the frontier, rings the best design, and returns the names. Of many designs, only the shortlist or the best one is named."""
+    frame = frame[(xs.notna() & ys.notna())[frame.index]]
+    usable = ~design_verdicts(frame).isin(RULED_OUT)
+    shortlist, best = (frame.index[usable & frame[column]] if column in frame and frame[column].dtype == bool else frame.index[:0]
+                       for column in ("shortlist", "best"))
+    if has_one_frontier:
+        guides.draw_frontier(ax, xs[shortlist], ys[shortlist], str(xs.name), str(ys.name))
+    if 0 < len(best) <= _MOST_LABELS:
+        guides.draw_rings(ax, xs[best], ys[best])
+    rows = next((rows for rows in (frame.index, shortlist.union(best), best) if len(rows) <= _MOST_LABELS), best[:0])
+    names = axis_words(frame.loc[rows], axes)
+    return [labels.Label(names[row], xs[row], ys[row], row in best) for row in rows if names[row]]

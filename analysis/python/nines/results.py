@@ -1,5 +1,6 @@
 """What all results have in common, and the results of `run`, `explain`, `cost` and `incident`."""
 import collections
+import contextlib
 import functools
 import html
 import json
@@ -14,7 +15,8 @@ from typing import Any
 import pandas as pd
 
 from . import stored
-from .errors import FileError, UsageError, unknown
+from .board import Board, as_frame, as_html
+from .errors import Error, FileError, UsageError, unknown
 from .recall import Design, Stored
 from .values import BY_EXIT_CODE, LIMITS, MAIN_METRICS, Alarm, DesignVerdict, Expectation, Metric, Verdict, as_text, worst
 
@@ -68,7 +70,7 @@ class Result:
     @property
     def tables(self) -> list[str]:
         """The names of the tables in the program's JSON."""
-        return [key for key, value in self.json.items() if isinstance(value, dict) and "rows" in value]
+        return [key for key, value in self.json.items() if isinstance(value, dict) and "rows" in value and key != "board"]
 
     def table(self, name: str) -> pd.DataFrame:
         """A table of the program's JSON. `attrs` has its `title`, `method`, `units` and `notes`."""
@@ -77,6 +79,20 @@ class Result:
         frame = pd.DataFrame(self.json[name]["rows"])
         frame.attrs = {key: value for key, value in self.json[name].items() if key != "rows"}
         return frame.astype({key: float for key in frame if frame[key].isna().all()})
+
+    def board(self) -> pd.DataFrame:
+        """What each design gives for its price. It has the rows of the program's board, in the same order.
+
+        The figures are numbers under the names of their metrics. `node`, `zone` and `region` say what happens if one fails, `standing` and
+        `remark` what speaks for and against the design, and `step.from`, `step.cost` and `step.effect` what it adds to a cheaper one.
+        `attrs` has the `units`, `targets`, `headline`, `sentences`, `effects` and `notes`, and the number of designs that are `left_out`.
+        """
+        return as_frame(self._board())
+
+    def plot_board(self) -> Any:
+        """Draws downtime, quorum loss and throughput against the cost, for all designs. Returns the matplotlib Figure."""
+        from .plot_board import charts
+        return charts(self._board(), None, None)
 
     def to_xarray(self, group: str | None = None) -> Any:
         """The HDF5 file, or one of its groups, as an xarray.Dataset."""
@@ -124,12 +140,33 @@ class Result:
         return "\n\n".join(part for part in parts if part)
 
     def _repr_html_(self) -> str:
-        page = "" if self._text else f"<p><b>{html.escape(self.title)}</b></p>"
+        board = self._board_if_any()
+        page = "" if self._text and not board else f"<p><b>{html.escape(self.title)}</b></p>"
+        page += as_html(board) if board else ""
         page += "".join(f'<p style="border-left: 4px solid #d55e00; padding-left: 0.5em">{html.escape(line)}</p>' for line in self._alarm_lines())
-        page += '<pre style="white-space: pre-wrap">' + html.escape(self._text or "\n".join(self._lines())) + "</pre>"
+        text = '<pre style="white-space: pre-wrap">' + html.escape(self._text or "\n".join(self._lines())) + "</pre>"
         if not self._text and (summary := self._summary()) is not None:
-            page += summary.to_html(max_rows=_SHOWN_ROWS, float_format=as_text, escape=True)
-        return f'<div class="tex2jax_ignore mathjax_ignore">{page}</div>'
+            text += summary.to_html(max_rows=_SHOWN_ROWS, float_format=as_text, escape=True)
+        if board:
+            text = f"<details{' open' if self._says_more_than_its_board() else ''}><summary>The whole answer</summary>{text}</details>"
+        return f'<div class="tex2jax_ignore mathjax_ignore">{page}{text}</div>'
+
+    def _says_more_than_its_board(self) -> bool:
+        """Whether a reader needs the rest of the answer too, such as the outcome of a gate."""
+        return "gates" in self.json
+
+    def _board(self) -> Board:
+        if not self.json.get("board"):
+            raise UsageError(self._why_no_board())
+        return dict(self.json["board"])
+
+    def _why_no_board(self) -> str:
+        return "this result has no board, because a board shows several designs: use nines.compare, nines.sweep or nines.advise"
+
+    def _board_if_any(self) -> Board | None:
+        with contextlib.suppress(Error):
+            return self._board()
+        return None
 
     def _formats(self) -> dict[str, Callable[[], bytes]]:
         """For each ending that `save` accepts, the function that gives the content."""

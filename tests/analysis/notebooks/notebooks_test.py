@@ -81,6 +81,9 @@ with tempfile.TemporaryDirectory() as scratch:
         if name in ("read_a_run.ipynb", "sweep.ipynb"):
             pages = ["".join(output.get("data", {}).get("text/html", "")) for output in outputs]
             check(any("<pre" in page[:1000] for page in pages), name + ": shows the answer of nines")
+        if name in ("sweep.ipynb", "cost_model.ipynb"):
+            first = next("".join(output["data"]["text/html"]) for output in outputs if "text/html" in output.get("data", {}))
+            check("Quorum loss" in first.partition("</thead>")[0], name + ": begins with the board")
         check(not any(output.get("name") == "stderr" for output in outputs),
               name + ": warns: " + "".join("".join(output.get("text", "")) for output in outputs if output.get("name") == "stderr"))
 
