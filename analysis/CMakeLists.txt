@@ -4,7 +4,7 @@ nines_library(analysis/load analysis_stats models_workload Eigen3::Eigen Boost::
 nines_library(analysis/rare analysis_exact)
 nines_library(analysis/why analysis_exact analysis_rare analysis_stats)
 nines_library(analysis/export analysis_stats nines::hdf5 nlohmann_json::nlohmann_json)
-nines_library(analysis/report analysis_stats analysis_choose models_workload nlohmann_json::nlohmann_json)
+nines_library(analysis/report analysis_stats analysis_choose models_workload nlohmann_json::nlohmann_json fmt::fmt)
 nines_library(analysis/choose sim_base)
 
 # exact/chain.hpp is released, but the program does not use it, and its sparse solver takes long to compile. So it is a library of its own, which

@@ -1,7 +1,7 @@
 #!/bin/sh
-# The first command of the README: installs what is missing, builds `nines` and asks how many nines three zones give.
+# The first command of the README: installs what is missing, builds `nines` and compares one zone, three zones and three regions.
 # It installs packages as root or through sudo, and only if CMake does not find the libraries. With NINES_NO_INSTALL=1 it installs nothing.
-# Options go to `nines run`: sh scenarios/demo.sh --seed 2
+# Options go to `nines compare`: sh scenarios/demo.sh --seed 2
 set -eu
 cd "$(dirname "$0")/.."
 . scenarios/prepare.sh
@@ -12,4 +12,5 @@ if [ ! -x build/release/nines ]; then
   say "The first answer takes about $((14 / cores + 1)) minutes on $cores cores, with ccache the next clone's takes less than one. Later answers take seconds."
 fi
 build release ${NINES_WERROR:+-DNINES_WERROR=$NINES_WERROR}
-exec build/release/nines run camunda-three-zones "$@"
+build/release/nines compare camunda-single-zone camunda-three-zones camunda-three-regions -o build/demo.html "$@"
+say "The same with charts: build/demo.html"

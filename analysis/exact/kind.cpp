@@ -162,7 +162,7 @@ class WorldContent : public Content<WorldContent> {
   }
   void put(const failure::Mode& mode) {
     const auto& [name, scope, pools, components, effect, up_time, duration, rate_per_year, duration_factor, escalation, repair, extra_delay, loss,
-                 most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes, is_duration_assumed] = mode;
+                 most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes, is_duration_assumed, kind] = mode;
     static_cast<void>(rate_per_year);  // Bounds and words of the catalogue's.
     static_cast<void>(duration_factor);
     static_cast<void>(source);
@@ -171,6 +171,7 @@ class WorldContent : public Content<WorldContent> {
     add(name, scope, pools, components, effect, up_time, duration, escalation, repair, extra_delay, loss, most_unavailable, recorded);
     if (rollout || replacement) add(rollout, replacement);
     if (deletes) add(deletes);
+    if (kind) add(*kind == failure::FaultKind::systemic);
   }
   void put(const failure::Rollout& rollout) {
     const auto& [by, wait_for, pause] = rollout;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/report/board/views.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "analysis/report/words.hpp"
@@ -43,7 +44,7 @@ std::string labelled_lines(const std::vector<AnswerLine>& lines, std::size_t col
   for (const AnswerLine& line : lines) {
     if (above == nullptr || is_check(line) != is_check(*above)) out += '\n';
     // A label is not repeated for each cluster. Every setting keeps its label, and so does a line with a mark.
-    const bool repeats = above != nullptr && above->figure == line.figure && line.topic == AnswerLine::Topic::other &&
+    const bool repeats = above != nullptr && above->figure == line.figure && line.topic != AnswerLine::Topic::setting &&
                          line.mark == AnswerLine::Mark::none && !is_check(line);
     const std::string indent(is_check(line) ? 4 : widest + 4, ' ');
     const std::string words = wrapped_at_clause(line.words, indent, columns);
@@ -71,15 +72,17 @@ std::string text(const ShortAnswer& answer, std::size_t columns, Color color) {
     lines.replace(0, 2, "! ");
     out += painted("\033[31m", lines.substr(0, lines.size() - 1), color) + '\n';
   }
-  for (const std::string& sentence : answer.sentences) out += wrapped(sentence, "", columns);
   using enum ShortAnswer::Spacing;
+  if (answer.board) out += board::text(*answer.board, columns, color, answer.spacing == all ? board::Steps::all : board::Steps::few);
+  const bool is_airy = answer.spacing == all || (answer.board && has_blank_lines(*answer.board));
+  if (answer.board && !answer.sentences.empty() && is_airy) out += '\n';
+  for (const std::string& sentence : answer.sentences) out += wrapped(sentence, "", columns);
   const auto part = [](const std::string& lines, bool has_blank_line) { return lines.substr(has_blank_line || lines.empty() ? 0 : 1); };
-  out += part(labelled_lines(answer.lines, columns, color), answer.spacing == all) + part(text(answer.losses, columns), answer.spacing != none) +
-         text(answer.table, columns);
+  out += part(labelled_lines(answer.lines, columns, color), is_airy) + part(text(answer.losses, columns), answer.spacing != none) + text(answer.table, columns);
   if (answer.next.empty()) return out;
   std::string next;
   for (const std::string& one : answer.next) next += (next.empty() ? "" : "      ") + one;
-  if (answer.spacing == all) out += '\n';
+  if (is_airy) out += '\n';
   if (width(next) <= columns) return out + next + '\n';
   for (const std::string& one : answer.next) out += one + '\n';  // Commands stay whole: they are copied.
   return out;
@@ -91,7 +94,9 @@ std::string markdown(const ShortAnswer& answer, const std::string& heading) {
   std::string out = "## " + escaped(heading) + "\n\n";
   if (answer.title != heading && answer.title != plain(heading)) out += "### " + escaped(answer.title) + "\n\n";
   for (const std::string& alarm : answer.alarms) out += "> **" + escaped(alarm) + "**\n\n";
-  for (const std::string& sentence : answer.sentences) out += "**" + escaped(sentence) + "**\n\n";
+  if (answer.board) out += board::markdown(*answer.board);
+  const std::string emphasis = answer.board ? "" : "**";
+  for (const std::string& sentence : answer.sentences) out += emphasis + escaped(sentence) + emphasis + "\n\n";
   if (!answer.lines.empty()) out += "| | |\n|---|---|\n";
   for (const AnswerLine& line : answer.lines) out += "| " + escaped(line.figure) + " | " + escaped(line.words) + " |\n";
   return out + (answer.lines.empty() ? "" : "\n") + markdown(answer.losses) + markdown(answer.table);

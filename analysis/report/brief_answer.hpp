@@ -12,7 +12,7 @@
 
 namespace nines::analysis {
 
-inline constexpr std::size_t most_lines_of_a_run = 23, most_lines_of_an_advice = 24;
+inline constexpr std::size_t most_lines_of_a_run = 24, most_lines_of_an_advice = 24;
 
 // Lines in the order in which they are read.
 class BriefLines {

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/report/board/views.hpp"
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/report.hpp"
 #include "analysis/report/sheets.hpp"
@@ -130,6 +131,7 @@ std::string json(const Book& book) {
   }
   all.update(Json{{"title", book.title}, {"headline", book.headline}, {"notes", book.notes}});
   if (!answer.empty()) all["answer"] = answer;
+  if (book.answer.board) all["board"] = Json::parse(board::json(*book.answer.board));
   if (!book.version.empty()) {
     all["version"] = book.version;
     all["build"] = book.build;

@@ -88,7 +88,9 @@ std::string reworded(std::string_view text, const ProductWords& words) {
 Book reworded(Book book, const ProductWords& words) {
   const auto one = [&](std::string& text) { text = reworded(text, words); };
   const auto all = [&](std::vector<std::string>& texts) { std::for_each(texts.begin(), texts.end(), one); };
-  for (auto* texts : {&book.answer.alarms, &book.answer.sentences, &book.answer.table.notes, &book.headline, &book.notes}) all(*texts);
+  for (auto* texts :
+       {&book.answer.alarms, &book.answer.sentences, &book.brief.alarms, &book.brief.sentences, &book.answer.table.notes, &book.headline, &book.notes})
+    all(*texts);
   for (AnswerLine& line : book.answer.lines) {
     one(line.figure);
     one(line.words);

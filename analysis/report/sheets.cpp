@@ -87,7 +87,8 @@ ShortAnswer answer_of(const Book& book) {
 }
 
 bool has_answer(const Book& book) {
-  return !book.answer.sentences.empty() || !book.answer.lines.empty() || !book.answer.alarms.empty() || !book.answer.table.rows.empty();
+  return !book.answer.sentences.empty() || !book.answer.lines.empty() || !book.answer.alarms.empty() || !book.answer.table.rows.empty() ||
+         book.answer.board != nullptr;
 }
 
 }  // namespace
@@ -100,6 +101,8 @@ std::string text(const Book& book, const View& view) {
   if (!has_answer(book)) return text(book);
   std::string out = text(view.full || book.brief.title.empty() ? answer_of(book) : book.brief, view.columns, view.color);
   if (view.full) return out + '\n' + details(book);
+  if (!book.brief.title.empty() && book.brief.table.rows.empty() && std::ranges::count(view.sections, scorecard_section) > 0)
+    out += text(book.answer.table, view.columns);
   for (const Sheet& sheet : book.sheets)
     if (std::any_of(view.sections.begin(), view.sections.end(),
                     [&](const std::string& key) { return sheet.key == key || sheet.key.starts_with(key + '.'); }))

@@ -51,6 +51,9 @@ struct Book {
   ShortAnswer brief{};             // If it has a title, a terminal shows it in place of `answer`, unless all is asked for.
 };
 
+// The section that shows the table of the whole answer below a brief one.
+inline constexpr const char* scorecard_section = "scorecard";
+
 // How much of a book is printed for people, and in how many columns.
 struct View {
   bool full = false;

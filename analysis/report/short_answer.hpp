@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,13 +14,17 @@
 
 namespace nines::analysis {
 
+namespace board {
+struct Board;
+}
+
 // "Availability  99.986 %: 74 min of downtime a year (range 45 to 202)"
 struct AnswerLine {
   enum class Mark : std::uint8_t { none, good, bad, open };
   std::string figure;  // The label, or "✓" or "✗" for an expectation. Comparisons of older releases stored a number here.
   std::string words;   // What follows the label.
   Mark mark = Mark::none;
-  enum class Topic : std::uint8_t { other, downtime, setting };  // A page shows some lines in a form of their own.
+  enum class Topic : std::uint8_t { other, downtime, setting, choice, other_design };  // A page or the board shows some lines in its own form.
   Topic topic = Topic::other;
 };
 
@@ -32,7 +37,8 @@ struct ShortAnswer {
   AnswerTable table{};            // Printed below the lines and the losses.
   AnswerTable losses{};           // What each loss does to one design.
   enum class Spacing : std::uint8_t { all, before_tables, none };
-  Spacing spacing = Spacing::all;  // Where a terminal gets blank lines.
+  Spacing spacing = Spacing::all;               // Where a terminal gets blank lines.
+  std::shared_ptr<const board::Board> board{};  // It follows the alarms. Null unless the answer is about several designs.
 };
 
 ShortAnswer short_answer(const Report& report);  // With all of its lines; a terminal shows fewer.

@@ -69,7 +69,7 @@ std::size_t end_of_word(std::string_view text, std::size_t at) {
   const std::size_t end = std::min(text.find(' ', at), text.size());
   const std::string_view word = text.substr(at, end - at);
   const bool is_number = !word.empty() && word.find_first_not_of("(0123456789.,") == std::string_view::npos && word.back() >= '0' && word.back() <= '9';
-  return (is_number || word == "✓" || word == "✗") && end < text.size() ? std::min(text.find(' ', end + 1), text.size()) : end;
+  return (is_number || word == "✓" || word == "▲" || word == "✗") && end < text.size() ? std::min(text.find(' ', end + 1), text.size()) : end;
 }
 
 }  // namespace
@@ -84,6 +84,13 @@ std::string once_in(double per_year) {
     return times == 1 ? "once a year" : times == 2 ? "twice a year" : said(times) + " times a year";
   }
   return per_year > 1e-9 ? "once in " + round_number(1 / per_year) + " years" : "at most once in a billion years";
+}
+
+std::string interval_said(double per_year) {
+  if (per_year <= 0) return "-";
+  if (per_year <= 0.5) return once_in(per_year).substr(per_year > 1e-9 ? std::string_view("once in ").size() : 0);
+  const double months = 12 / per_year;
+  return months >= 2 ? said(std::round(months)) + " months" : time_said(365.25 * 86'400 / per_year);
 }
 
 std::string one_in(double chance) { return chance > 1.01e-12 ? "1 in " + round_number(1 / chance) : "less than 1 in a trillion"; }

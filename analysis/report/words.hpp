@@ -31,6 +31,7 @@ std::string throughput_said(double per_s, std::string_view commands);  // "292 i
 // "131 MB/s" if the size of a command is above 0, and otherwise the same as throughput_said().
 std::string load_said(double per_s, double command_bytes, std::string_view commands);
 std::string carried_said(double per_s, double command_bytes);  // Likewise, with rate_said().
+std::string interval_said(double per_year);                    // The mean time between events: "12 days", "5 months", "500 years".
 std::string one_in(double chance);                             // "1 in 1.4 million"
 // For layout.survives_zone: "only 1 in 6 installations survives", "67 % of installations survive".
 std::string installations_said(const Metric& chance);

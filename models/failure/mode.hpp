@@ -107,6 +107,9 @@ struct Replacement {
 // What a mode's rate rests on.
 enum class Evidence : std::uint8_t { assumed, measured };
 
+// Systemic faults are operator errors and software bugs that hit the whole cluster at once, so no layout prevents them.
+enum class FaultKind : std::uint8_t { infrastructure, systemic };
+
 struct Mode {
   std::string name;  // "zone-outage"; of one pool's own "spot/node-loss".
   Scope scope = Scope::broker;
@@ -129,8 +132,13 @@ struct Mode {
   std::optional<Rollout> rollout{};          // Only for planned stops of brokers, without a budget.
   std::optional<Replacement> replacement{};  // Only for nodes that stop, without escalation and without a repair that waits.
   bool deletes{};  // Effect::replace: people or software delete the data. Machines and backups remain, and a hot standby repeats the deletion.
-  bool is_duration_assumed{};  // `evidence` is only about the rate.
+  bool is_duration_assumed{};       // `evidence` is only about the rate.
+  std::optional<FaultKind> kind{};  // Use is_systemic(), which also knows the default.
 };
+
+// Only faults of the whole cluster can be systemic. By default they are, unless they are planned work, stop only exports, or hit
+// neighbouring regions.
+bool is_systemic(const Mode& mode);
 
 // Does every element of the scope stand on the nodes of one pool?
 bool has_pool(Scope scope);

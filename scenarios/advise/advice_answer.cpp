@@ -17,6 +17,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/answer/advice_board.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
 #include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/clients/client_plan.hpp"
@@ -364,6 +365,7 @@ analysis::Book book_of(const Advice& advice) {
   answer.alarms.insert(answer.alarms.end(), advice.warnings.begin(), advice.warnings.end());
   book.designs.push_back(
       {.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised, .verdict = advice.choice->verdict});
+  answer.board = advice_board(advice);
   answer.sentences.push_back(recommendation(advice));
   if (!cluster_of(advice.needs).empty())
     answer.sentences.emplace_back("The other clusters keep their size, and the price includes them. To size another one, add --cluster NAME.");

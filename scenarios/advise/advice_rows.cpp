@@ -20,8 +20,17 @@ namespace {
 namespace named = analysis::named;
 
 // The metrics of a solution that do not depend on machines and prices.
-constexpr std::array<std::string_view, 7> shared{named::uptime_all, named::requests_succeeded, named::uptime_mean,    named::uptime_any,
-                                                 named::nines,      named::downtime,           named::quorum_per_year};
+constexpr std::array<std::string_view, 11> shared{named::downtime_infrastructure,
+                                                  named::downtime_systemic,
+                                                  named::quorum_infrastructure,
+                                                  named::quorum_systemic,
+                                                  named::uptime_all,
+                                                  named::requests_succeeded,
+                                                  named::uptime_mean,
+                                                  named::uptime_any,
+                                                  named::nines,
+                                                  named::downtime,
+                                                  named::quorum_per_year};
 
 analysis::Metric exactly(const char* name, double value, std::string unit, std::string method) {
   return {.name = name, .value = value, .low = value, .high = value, .unit = std::move(unit), .method = std::move(method), .exact = true, .origin = analysis::Origin::calculated};

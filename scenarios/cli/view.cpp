@@ -58,6 +58,7 @@ Exit check_sections(const std::vector<std::string>& asked, const std::vector<std
 Exit print(const analysis::Book& book, const Arguments& arguments) {
   const Exit printed = print(text(book, view_of(arguments)));
   std::vector<std::string> known;
+  if (book.answer.board && !book.answer.table.rows.empty()) known.emplace_back(analysis::scorecard_section);
   for (const analysis::Sheet& sheet : book.sheets) {
     const std::string key = sheet.key.substr(0, sheet.key.find('.'));  // "causes.orders" shows the causes for the cluster "orders".
     if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);

@@ -465,6 +465,27 @@ void add_scopes(const Decision& decision, analysis::ShortAnswer& answer) {
   answer.alarms.insert(answer.alarms.begin(), left_out.begin(), left_out.end());
 }
 
+std::string ranking_said(const RankedPair& pair) {
+  return analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.';
+}
+
+// The board, and the sentences that it does not replace.
+analysis::ShortAnswer brief_comparison(const analysis::Book& book, const std::vector<Line>& lines, const Decision& decision,
+                                       const std::vector<RankedPair>& rankings) {
+  analysis::ShortAnswer brief = book.answer;
+  brief.title = analysis::plain(book.title);
+  brief.table = {};
+  brief.sentences.clear();
+  brief.spacing = analysis::ShortAnswer::Spacing::before_tables;
+  add_business_case(lines, decision, brief);
+  brief.alarms = book.answer.alarms;
+  for (const RankedPair& pair : rankings)
+    if (pair.ranking.verdict() == Ranking::Verdict::open) brief.sentences.push_back(ranking_said(pair));
+  if (lines.size() == 2) add_differences(*lines[0].side, *lines[1].side, brief);
+  brief.next = {"Ranges and all figures: --full"};
+  return brief;
+}
+
 }  // namespace
 
 analysis::Book comparison(const std::vector<Side>& answers) {
@@ -484,8 +505,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
   add_business_case(lines, decision, book.answer);
   if (names_one) book.answer.sentences.insert(book.answer.sentences.begin(), choice);
   if (lines.size() > 2)
-    for (const RankedPair& pair : rankings)
-      book.answer.sentences.push_back(analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.');
+    for (const RankedPair& pair : rankings) book.answer.sentences.push_back(ranking_said(pair));
   for (const Side& side : answers) {
     book.designs.push_back({side.name, side.metrics, side.alarms, decision.of(side).verdict});
     // The alarms on load are there already, also for results that store none.
@@ -494,6 +514,8 @@ analysis::Book comparison(const std::vector<Side>& answers) {
         book.answer.alarms.push_back(analysis::plain(side.name) + ": " + alarm.text);
   }
   add_scopes(decision, book.answer);
+  book.answer.board = decision.board;
+  book.brief = brief_comparison(book, lines, decision, rankings);
   book.sheets = {availability(lines), load(lines), price(lines)};
   for (const JudgedSide& one : decision.sides)
     if (one.verdict.kind >= analysis::DesignVerdict::Kind::missed)

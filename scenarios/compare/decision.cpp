@@ -13,6 +13,7 @@
 #include "analysis/report/scorecard/total.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/compare/compared_board.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
@@ -220,6 +221,7 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
     decision.reason = "Of the designs that meet every requirement at the lowest price, it " +
                       analysis::tie_break_said(rank_of(all[0], known), rank_of(all[1], known)) + '.';
   } else if (known.requirements) {
+    decision.is_by_price = known.price;
     decision.reason = among + (known.price ? "is the cheapest." : "lets the fewest requests fail. The bills cannot be compared.");
   } else {
     decide_by_downtime(among, known, decision);
@@ -250,8 +252,7 @@ const JudgedSide& Decision::of(const Side& side) const {
 }
 
 std::string Decision::headline(const std::string& first) const {
-  if (kind == Kind::recommended) return "Recommended: " + first;
-  if (kind == Kind::most_available) return "Most available: " + first;
+  if (kind == Kind::recommended || kind == Kind::most_available) return sides.front().standing + ": " + first;
   if (kind == Kind::unlike) return has_one_load ? "The designs have different requirements" : "The designs have different loads";
   if (kind == Kind::tie) return "No design is measurably the most available";
   if (sides.front().requirements.empty()) return "No design works as described";
@@ -279,9 +280,13 @@ Decision decide(const std::vector<Side>& sides) {
   decision.has_same_requirements = all_agree(all, requirement_texts);
   add_reason(known, decision);
   using enum Decision::Kind;
+  decision.board = std::make_shared<const analysis::board::Board>(compared_board(decision));
   if (decision.kind == recommended || decision.kind == most_available) add_given_up(decision);
   if (decision.kind != tie && decision.kind != unlike)
     all.front().standing = decision.kind == recommended ? "Recommended" : decision.kind == none_possible ? "Closest" : "Most available";
+  // The board knows whether the design survives a zone.
+  const auto first = std::ranges::find(decision.board->rows, all.front().side->name, &analysis::board::Row::name);
+  if (decision.kind == recommended && !first->standing.empty()) all.front().standing = first->standing;
   return decision;
 }
 

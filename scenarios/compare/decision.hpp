@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "analysis/report/detail/verdict.hpp"
+#include "analysis/report/short_answer.hpp"
 #include "scenarios/compare/side.hpp"
 
 namespace nines::scenarios {
@@ -33,6 +35,9 @@ struct Decision {
   bool has_one_downtime_cost = true;  // Also if none has one.
   std::string break_even{};           // A clause on the costs of downtime at which the choice changes. It may be empty.
   std::string exchange{};             // A sentence, if bills were converted.
+
+  bool is_by_price = false;  // The first design is simply the cheapest that meets every requirement.
+  std::shared_ptr<const analysis::board::Board> board{};
 
   const JudgedSide& of(const Side& side) const;
   std::string headline(const std::string& first) const;  // With this name for the best design.

@@ -131,7 +131,7 @@ std::string verdict_count(const Gated& gated) {
 
 void put_verdict(const Gated& gated, const Side& base, const Side& head, analysis::Book& book) {
   book.verdict = verdict_key(analysis::worst(gated.gates));
-  book.answer = {};
+  book.answer = book.brief = {};
   book.answer.title = verdict_sentence(gated);
   for (const analysis::Alarm& alarm : head.alarms) book.answer.alarms.push_back(age_of_alarm(alarm, base, head) + alarm.text);
   if (gated.may_matter > 0 && analysis::worst(gated.gates) == Verdict::passed) book.answer.next.emplace_back(enforce_hint);

@@ -9,6 +9,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/report/board/views.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -17,7 +19,7 @@ using analysis::AnswerTable;
 
 // In the order of the enumerations.
 constexpr std::array<std::string_view, 4> mark_words{"", "good", "bad", "open"};
-constexpr std::array<std::string_view, 3> topic_words{"", "downtime", "setting"};
+constexpr std::array<std::string_view, 5> topic_words{"", "downtime", "setting", "choice", "other_design"};
 
 template <class Enum, std::size_t size>
 Enum value_named(const std::array<std::string_view, size>& words, const std::string& name) {
@@ -59,7 +61,8 @@ std::string answer_json(const analysis::ShortAnswer& answer) {
                                    {"sentences", answer.sentences},
                                    {"lines", std::move(lines)},
                                    {"table", answer_table_json(answer.table)},
-                                   {"losses", answer_table_json(answer.losses)}};
+                                   {"losses", answer_table_json(answer.losses)},
+                                   {"board", answer.board ? nlohmann::ordered_json::parse(json(*answer.board)) : nlohmann::ordered_json()}};
   return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
@@ -76,7 +79,13 @@ analysis::ShortAnswer answer_from(const std::string& json) {
                             .topic = value_named<AnswerLine::Topic>(topic_words, line.value("topic", ""))});
   if (parts.contains("table")) answer.table = answer_table_from(parts.at("table"));
   if (parts.contains("losses")) answer.losses = answer_table_from(parts.at("losses"));
+  answer.board = board_in(parts);
   return answer;
+}
+
+std::shared_ptr<const analysis::board::Board> board_in(const nlohmann::json& stored) {
+  if (!stored.contains("board") || stored.at("board").is_null()) return nullptr;
+  return std::make_shared<const analysis::board::Board>(analysis::board::board_from(stored.at("board").dump()));
 }
 
 }  // namespace nines::scenarios

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/export/sweep_reading.hpp"
+#include "analysis/report/board/design.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/decision.hpp"
 #include "scenarios/report/answer_parts.hpp"
@@ -30,6 +31,7 @@ analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   else  // Earlier releases store only sentences.
     result.at("answer").get_to(answer.sentences);
   result.at("title").get_to(answer.title);
+  answer.board = board_in(result);
   return answer;
 }
 
@@ -52,6 +54,13 @@ analysis::Metrics evaluated_metrics(const nlohmann::json& stored) {
   return metrics;
 }
 
+// Earlier releases store no board. Their sentences name the choice, so it has only the figures.
+std::shared_ptr<const analysis::board::Board> board_of_figures(const std::vector<DesignRow>& rows) {
+  analysis::board::Question question{.kind = analysis::board::Question::Kind::unlike, .most_rows = rows.size()};
+  for (const DesignRow& row : rows) question.designs.push_back(analysis::board::design_of(row.values.front(), {&row.metrics}));
+  return std::make_shared<const analysis::board::Board>(board_of(question));
+}
+
 }  // namespace
 
 analysis::DesignVerdict verdict_of(const DesignRow& design) {
@@ -69,6 +78,7 @@ void mark_beaten(Designs& designs) {
   std::set<std::string> currencies;
   for (const DesignRow& design : designs.all) {
     aims.push_back(aims_of(design.metrics));
+    aims.back().others.back() = verdict_of(design).is_ruled_out() ? 1 : 0;  // Then it beats none that can be chosen.
     if (const analysis::Metric* cost = find(design.metrics, analysis::named::cost_month)) currencies.insert(cost->unit);
   }
   if (currencies.size() > 1)
@@ -77,8 +87,8 @@ void mark_beaten(Designs& designs) {
   analysis::Shortlist shortlist;
   for (std::size_t i = 0; i < aims.size(); ++i) {
     DesignRow& design = designs.all[i];
-    design.is_beaten = !frontier[i];
-    count(aims[i], frontier[i], design.expectations, designs.counts);
+    design.is_beaten = !frontier[i] || verdict_of(design).is_ruled_out();
+    count(aims[i], !design.is_beaten, design.expectations, designs.counts);
     analysis::DesignStanding standing(design.metrics, verdict_of(design).kind);
     if (currencies.size() > 1) standing.forget_cost();
     if (!std::isnan(aims[i].downtime)) shortlist.add(i, std::move(standing));
@@ -145,6 +155,7 @@ std::optional<Designs> compared_designs(const std::string& json) {
     return std::nullopt;
   }
   mark_beaten(designs);
+  if (!designs.answer.board && !result.contains("verdict")) designs.answer.board = board_of_figures(designs.all);
   return designs;
 }
 

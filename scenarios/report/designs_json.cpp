@@ -246,6 +246,7 @@ std::string designs_json(const Designs& designs) {
     if (set == sets.size()) limits.push_back(limits_json(sets.emplace_back(design.limits)));
     rows.push_back(row_json(design, metrics));
     rows.back()["at"] = at[r];
+    rows.back()["point"] = design.point;
     rows.back()["limits"] = set;
   }
   Json extremes = Json::array();

@@ -5,6 +5,7 @@
 #include <functional>
 #include <initializer_list>
 #include <map>
+#include <set>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -20,7 +21,6 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/report/paper_answers.hpp"
-#include "scenarios/report/paper_differences.hpp"
 #include "scenarios/report/paper_losses.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
@@ -115,12 +115,10 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
     for (const PaperColumn& column : columns) row.cells.push_back(cell_of(column));
     return row;
   };
-  std::vector<KeyedRow> all;
-  const auto add = [&](KeyedRow keyed, std::vector<Paper::Row>& rows) {
-    if (std::ranges::all_of(keyed.row.cells, [](const Paper::Cell& cell) { return cell.text.empty(); })) return;
-    rows.push_back(keyed.row);
-    all.push_back(std::move(keyed));
+  const auto add = [&](Paper::Row row, std::vector<Paper::Row>& rows) {
+    if (!std::ranges::all_of(row.cells, [](const Paper::Cell& cell) { return cell.text.empty(); })) rows.push_back(std::move(row));
   };
+  std::set<std::string_view> keys;
   std::vector<analysis::NamedScorecard> cards;
   cards.reserve(columns.size());
   for (const PaperColumn& column : columns) cards.push_back({column.option->title, column.card});
@@ -128,19 +126,16 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
     const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
     const bool is_cost = row.metric == analysis::named::cost_month;
     const auto cell_of = [&](const PaperColumn& column) { return score_cell(column, joined.row); };
-    add({std::string(row.key), row_of(is_cost ? paper_cost_label : joined.title, cell_of), analysis::joined_per_year(cards, joined.row)},
-        row.loss ? paper.losses : paper.figures);
-    if (row.is_verdict()) add({"design", row_of("Design", design_cell)}, paper.figures);
-    if (is_cost) add({"total", row_of(analysis::total_title, yearly_total_cell)}, paper.figures);
+    add(row_of(is_cost ? paper_cost_label : joined.title, cell_of), row.loss ? paper.losses : paper.figures);
+    keys.insert(row.key);
+    if (row.is_verdict()) add(row_of("Design", design_cell), paper.figures);
+    if (is_cost) add(row_of(analysis::total_title, yearly_total_cell), paper.figures);
   }
-  add({"by_hand", row_of("People must", manual_work_cell)}, paper.figures);
-  const auto major = std::ranges::count_if(columns, [](const PaperColumn& column) { return !column.option->is_minor; });
-  for (KeyedRow& keyed : all) keyed.row.cells.resize(static_cast<std::size_t>(major));
-  paper.differences = main_differences(all);
+  add(row_of("People must", manual_work_cell), paper.figures);
   paper.losses_title = "Which requests fail, and which data are lost";
   const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : Paper::Cell{}; };
-  const bool has_zones = std::ranges::count(all, "zone", &KeyedRow::key) > 0 || std::ranges::count(all, "region", &KeyedRow::key) == 0;
-  add({"", row_of(fmt::format("Log-ins when a {} fails", has_zones ? places.zone : places.region), log_ins)}, paper.losses);
+  const bool has_zones = keys.contains("zone") || !keys.contains("region");
+  add(row_of(fmt::format("Log-ins when a {} fails", has_zones ? places.zone : places.region), log_ins), paper.losses);
 }
 
 // A service is on the bill by its key in the price catalogue.

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "analysis/report/detail/verdict.hpp"
-#include "analysis/report/short_answer.hpp"
+#include "analysis/report/sheets.hpp"
 #include "scenarios/compare/side.hpp"
 #include "scenarios/report/picture.hpp"
 
@@ -56,7 +56,8 @@ struct Paper {
   std::string title{}, author{};  // The user's own.
   std::string losses_title = "Mean time to recover, and data lost";  // That of papers which earlier releases stored.
   std::vector<Line> answers{};                                       // On the first page: what the first option costs, survives and can promise.
-  std::vector<Row> differences{};  // The first page has only these rows, which may lack the last options. The third has `figures` and `losses`.
+  std::vector<Row> differences{};  // In papers that earlier releases stored, the first page has these rows in place of the board.
+  std::shared_ptr<const analysis::board::Board> board{};  // On the first page, without its headline. The third has `figures` and `losses`.
 };
 
 // A design whose figures are known. Making a paper of it neither solves nor simulates anything.
@@ -72,7 +73,6 @@ struct PaperOption {
   std::string break_even{}, lever{};  // Only of the first option. They may be empty.
   std::string caveat{};               // Of a verdict that is met.
   std::optional<double> promise{};    // The service level that the user wants.
-  bool is_minor{};                    // The first page leaves it out. Such options come last.
 };
 
 inline constexpr std::size_t most_paper_options = 5;  // More columns do not fit on A4.
@@ -93,6 +93,7 @@ std::string year_said(double month, const std::string& currency);  // "25,320 US
 std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author);
 
 std::string markdown(const Paper& paper);
+std::string markdown_after_paper(const std::string& paper, analysis::Book book);  // Both, with the board only once.
 
 // `answer` is what the command prints. The advice must have alternatives.
 Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer);

@@ -29,6 +29,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/advise/answer/advice_board.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
 
 namespace nines::scenarios {
@@ -50,7 +51,7 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
 }
 
 // The choice comes first, then the cheapest of those that are possible. With an RTO or an RPO, the others are the ways to recover.
-std::vector<PaperOption> advised_options(const Advice& advice) {
+std::vector<PaperOption> advised_options(const Advice& advice, const std::string& standing) {
   std::vector<Alternative> others(advice.alternatives.begin() + 1, advice.alternatives.end());
   if (advice.needs.plans_recovery())
     std::erase_if(others, [&](const Alternative& one) { return !is_asked_about(one) && !is_strategy(one.candidate.design.site, advice.needs); });
@@ -71,14 +72,14 @@ std::vector<PaperOption> advised_options(const Advice& advice) {
   }
   std::vector<PaperOption> options{option_without_figures(advice.alternatives.front().title, advice.alternatives.front().candidate, advice.needs)};
   options.front().metrics = advice.report.metrics;
-  options.front().standing = advice.fits ? "Recommended" : "Closest";
+  options.front().standing = standing;
   options.front().verdict = verdict_of_choice(advice);
   options.front().objection = advice.alternatives.front().objection;
   options.front().break_even = advice.break_even;
   options.front().lever = advice.lever;
   options.front().caveat = requests_caveat(advice.choice.value(), advice.needs);
   options.front().promise = advice.needs.promise;
-  for (const Alternative& other : others) options.emplace_back(alternative_option(other, advice.needs)).is_minor = is_minor(other);
+  for (const Alternative& other : others) options.push_back(alternative_option(other, advice.needs));
   return options;
 }
 
@@ -153,25 +154,13 @@ void describe_whole(const Advice& advice, Paper& paper) {
   paper.bill.left_out = left_off_the_bill(whole, advice.needs);
   if (!has_larger_whole(advice)) return;
   const char* scope = advised_scope(advice.needs);
-  for (std::vector<Paper::Row>* rows : {&paper.figures, &paper.differences})
-    for (Paper::Row& row : *rows)
-      if (row.label == paper_cost_label) row.label += fmt::format(", only {}", scope);
+  for (Paper::Row& row : paper.figures)
+    if (row.label == paper_cost_label) row.label += fmt::format(", only {}", scope);
   for (Paper::Line& line : paper.answers)
     if (line.label == paper_year_label) line.words.insert(0, fmt::format("for {}, ", scope));
   paper.alarms.insert(paper.alarms.begin(),
                       fmt::format("This page covers only {}. The whole installation has {} machines and costs {} a month, or {}.", scope,
                                   machines_of(whole), paper.bill.total, year_said(whole.figures.cost, advice.currency)));
-}
-
-std::string reason_for_choice(const Advice& advice) {
-  const Needs& needs = advice.needs;
-  std::string words = has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
-                                         : "Of the designs searched, it is the cheapest that meets every requirement";
-  if (!needs.start && !needs.allows_more_regions()) words += " in one region";
-  words += needs.lasting ? ", with the layout that the third year needs." : ".";
-  if (requests_caveat(advice.choice.value(), needs).empty()) return words;
-  return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
-         ": fewer requests than that succeed.";
 }
 
 void add_outlook(const Advice& advice, Paper& paper) {
@@ -194,7 +183,8 @@ void add_outlook(const Advice& advice, Paper& paper) {
 
 Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   const Needs& needs = advice.needs;
-  const std::vector<PaperOption> options = advised_options(advice);
+  const std::string standing = standing_of_choice(advice, answer.board.get());
+  const std::vector<PaperOption> options = advised_options(advice, standing);
   PaperOption whole = options.front();
   if (advice.whole && advice.whole->evaluation != advice.choice->evaluation) {
     whole.scenario = &advice.whole->evaluation->scenario();
@@ -211,9 +201,11 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   if (const Site& site = advice.choice->design.site; is_strategy(site, needs) && site.regions.size() == 1 && !site.is_own)
     title = site_words({.regions = site.regions}) + ", with " + title;
   if (!needs.platforms.empty()) title += ", on " + platform_called(Enum<Platform>::word(needs.runs_on()));
-  paper.headline = advice.fits ? "Recommended: " + title : "No design meets every requirement";
+  paper.headline = advice.fits ? standing + ": " + title : "No design meets every requirement";
   paper.sentences = {answer.sentences.front()};
-  if (advice.fits && std::isfinite(advice.choice->figures.cost)) paper.sentences.push_back(reason_for_choice(advice));
+  if (const std::string reason = reason_for_choice(advice); !answer.board && !reason.empty()) paper.sentences.push_back(reason);
+  paper.board = answer.board;
+  if (advice.fits && answer.board) paper.sentences.insert(paper.sentences.end(), answer.board->sentences.begin(), answer.board->sentences.end());
   if (lacks_one_machine(advice)) paper.notes.emplace_back(no_single_machine);
   paper.alarms = paper_alarms(advice);
   paper.requirements = required_lines(as_stated(needs), cluster.load);

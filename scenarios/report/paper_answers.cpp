@@ -47,31 +47,6 @@ std::string left_out_said(const Scenario& scenario) {
   return items.empty() ? "" : ". Not included: " + analysis::listed(items);
 }
 
-// Names the places that clients survive, with the worst outcome among them, and then the smallest loss that they do not survive.
-std::string survival_said(const analysis::ClusterFigures& figures, const analysis::Scorecard& card) {
-  using enum analysis::LossKind;
-  std::vector<std::string> survived;
-  analysis::LossOutcome worst;
-  std::string beyond;
-  for (const analysis::LossKind kind : {node, zone, zone_destroyed, region_destroyed}) {
-    const analysis::Score& score = *std::ranges::find_if(card, [&](const analysis::Score& one) { return one.row->loss && one.row->loss->kind == kind; });
-    if (!score.loss) continue;
-    const analysis::LossOutcome& loss = *score.loss;
-    const std::string place = "a " + with_nouns(score.row->title, figures.cluster.words, figures.places);
-    if (loss.lost_s > 0 || loss.is_lower_bound || loss.seconds > seconds(longest_zone_outage)) {
-      beyond = fmt::format(". If {} {}: {}; {}", place, kind == node || kind == zone ? "fails" : "is destroyed",
-                           failing_said(loss, " of the requests fail"), analysis::lost_work_said(loss.lost_s));
-      break;
-    }
-    if (kind != zone_destroyed) survived.push_back(place);
-    if (loss.share * loss.seconds >= worst.share * worst.seconds) worst = loss;
-  }
-  if (survived.empty()) return beyond.empty() ? "" : "no lost node without an outage" + beyond;
-  const std::string workers = workers_said(worst);
-  return fmt::format("the loss of {}: {}{}; no data lost{}", fmt::join(survived, " or "), failing_said(worst, " of the requests fail"),
-                     workers.empty() ? "" : ", and " + workers, beyond);
-}
-
 std::string promise_said(const analysis::ClusterFigures& figures, std::optional<double> wanted) {
   const analysis::Metric* promise = figures.find(analysis::named::uptime_promise);
   if (promise == nullptr || !promise->value) return {};
@@ -101,7 +76,6 @@ std::vector<Paper::Line> answer_lines(const PaperOption& option, const analysis:
   if (!cost.empty() && option.scenario != nullptr) cost += left_out_said(*option.scenario);
   std::vector<Paper::Line> lines{{paper_year_label, cost},
                                  {"Break-even", option.break_even},
-                                 {"It survives", survival_said(figures, card)},
                                  {"Worst failure", worst_failure_said(card)},
                                  {"You can promise", promise_said(figures, option.promise)},
                                  {"Assumed", certainty_said(figures)},

@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "analysis/report/board/board.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -124,6 +125,18 @@ void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& pape
   }
 }
 
+// The board has the headline. The paper goes on about its first option, which the headline may not name.
+void put_board(const Decision& decision, Paper& paper) {
+  const analysis::board::Board& board = *(paper.board = decision.board);
+  if (board.headline.empty() || board.rows.size() == 1) return;
+  paper.headline = board.headline;
+  paper.sentences = board.sentences;
+  const auto first = std::ranges::find(board.rows, decision.sides.front().side->name, &analysis::board::Row::name);
+  if (first->standing.empty() || !board.headline.starts_with(first->standing))
+    paper.sentences.push_back("The rest of this paper describes " + first->label +
+                              (decision.kind == Decision::Kind::most_available ? ", which has the least downtime." : "."));
+}
+
 }  // namespace
 
 Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnswer& answer) {
@@ -148,6 +161,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   paper.subject = fmt::format("Comparison of {} designs{}", sides.size(), releases.empty() ? "" : " for " + analysis::listed(releases));
   paper.headline = headline;
   paper.sentences = {decision.reason};
+  put_board(decision, paper);
   if (sides.size() > 1 && !paper.sizes.empty() && decision.kind == Decision::Kind::recommended)
     paper.answers.insert(paper.answers.begin(), {"What to buy", paper.sizes.front().words});
   add_findings(answer, decision, paper);

@@ -2,6 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "analysis/report/board/views.hpp"
+#include "scenarios/report/answer_parts.hpp"
+
 namespace nines::scenarios {
 
 // Stored results hold these keys.
@@ -25,14 +28,20 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Bill, currency, items, total, parts, l
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper, subject, headline, sentences, alarms, requirements, options, figures, losses, notes, picture, sizes, bill,
                                    assumptions, first, ways_out, title, author, losses_title, answers, differences)
 
-std::string paper_json(const Paper& paper) { return nlohmann::json(paper).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
+std::string paper_json(const Paper& paper) {
+  nlohmann::json all = paper;
+  if (paper.board) all["board"] = nlohmann::json::parse(json(*paper.board));
+  return all.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
 
 std::string picture_json(const Picture& picture) { return nlohmann::json(picture).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace); }
 
 Paper paper_from(const std::string& json) {
   nlohmann::json all = Paper{};  // Papers of earlier releases lack some members.
   all.merge_patch(nlohmann::json::parse(json));
-  return all.get<Paper>();
+  auto paper = all.get<Paper>();
+  paper.board = board_in(all);
+  return paper;
 }
 
 }  // namespace nines::scenarios

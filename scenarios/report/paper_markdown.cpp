@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/report/board/views.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/report/paper.hpp"
@@ -29,7 +30,6 @@ std::string bullets(const std::vector<Paper::Line>& lines) {
 std::string options_markdown(const std::vector<std::string>& options, const std::vector<Paper::Row>& rows) {
   analysis::AnswerTable table{.headings = {{""}}};
   for (const std::string& option : options) table.headings.push_back({option});
-  if (!rows.empty()) table.headings.resize(1 + rows.front().cells.size());
   for (const Paper::Row& row : rows) {
     std::vector<std::string>& cells = table.rows.emplace_back(1, row.label);
     for (const Paper::Cell& cell : row.cells) cells.push_back(cell.note.empty() ? cell.text : cell.text + " – " + cell.note);
@@ -76,10 +76,15 @@ std::string markdown(const Paper& paper) {
   std::string out = "## " + escaped(paper.headline) + "\n\n";
   out += paragraph("Decision paper" + (paper.author.empty() ? "" : " by " + paper.author) + ": " + (paper.title.empty() ? "" : paper.title + ". ") +
                    paper.subject + '.');
-  out += "**" + escaped(fmt::format("{}", fmt::join(paper.sentences, " "))) + "**\n\n" + bullets(paper.answers);
+  out += "**" + escaped(fmt::format("{}", fmt::join(paper.sentences, " "))) + "**\n\n";
   for (const std::string& alarm : paper.alarms) out += "> **" + escaped(alarm) + "**\n\n";
+  if (paper.board) {
+    analysis::board::Board board = *paper.board;
+    board.headline.clear();
+    out += markdown(board);
+  }
+  out += bullets(paper.answers);
   out += under_heading("Requirements", bullets(paper.requirements));
-  if (paper.options.size() > 1) out += under_heading("Where the options differ", options_markdown(paper.options, paper.differences));
   out += under_heading(paper.options.size() > 1 ? "Options" : "The design", options_markdown(paper.options, paper.figures));
   out += under_heading(paper.losses_title, options_markdown(paper.options, paper.losses));
   out += under_heading("Ways out", bullets(paper.ways_out));
@@ -90,6 +95,11 @@ std::string markdown(const Paper& paper) {
   out += under_heading("The bill of a month", bill_markdown(paper.bill));
   out += under_heading("What users can do", functions_markdown(paper.picture));
   return out + under_heading("Assumptions and methods", bullets(paper.assumptions));
+}
+
+std::string markdown_after_paper(const std::string& paper, analysis::Book book) {
+  if (!paper.empty()) book.answer.board = nullptr;
+  return paper + markdown(book);
 }
 
 }  // namespace nines::scenarios

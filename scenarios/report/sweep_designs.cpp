@@ -17,6 +17,7 @@
 #include "scenarios/sweep/design_table.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
 #include "scenarios/sweep/standings.hpp"
+#include "scenarios/sweep/sweep_board.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -209,6 +210,8 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
     designs.answer = *advice->answer;
   else if (size > 0)
     designs.answer = overview.book(designs.name).answer;
+  if (!advice && size > 0)
+    designs.answer.board = std::make_shared<const analysis::board::Board>(sweep_board(space, overview, rows, rows_beside_a_chart));
   // Without conditions, the table of the answer would repeat that of the page.
   if (has_conditions && !advice) designs.answer.table = design_table(space, overview, rows, {});
 
@@ -232,8 +235,8 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   }
   designs.counts.shortlist = static_cast<std::uint64_t>(std::count(shortlist.begin(), shortlist.end(), true));
   // Without a recommendation, the first design that is offered is shown in detail.
-  const std::vector<bool>& offered = designs.counts.shortlist > 0 ? shortlist : frontier;
-  const auto detailed = picked.value_or(static_cast<std::size_t>(std::find(offered.begin(), offered.end(), true) - offered.begin()));
+  const auto offered = std::find(shortlist.begin(), shortlist.end(), true);
+  const auto detailed = picked.value_or(offered == shortlist.end() ? 0 : static_cast<std::size_t>(offered - shortlist.begin()));
   const std::vector<bool> kept = kept_rows(space, digests, detailed, {best, shortlist, frontier});
 
   designs.counts.all = only_priced;
@@ -279,6 +282,15 @@ analysis::SweepStandings stored_standings(const Space& space, const analysis::Sw
     if (advice && advice->point) point.is_best = row.point == *advice->point && sweep_verdict(row.expectations) == SweepVerdict::passed;
   });
   return standings;
+}
+
+std::shared_ptr<const analysis::board::Board> stored_board(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice) {
+  if (advice) return advice->answer ? advice->answer->board : nullptr;
+  Overview overview(space);
+  const EachRow rows = stored_rows(space, stream);
+  rows([&](Row&& row) { overview.add(row); });
+  overview.finish(rows);
+  return std::make_shared<const analysis::board::Board>(sweep_board(space, overview, rows));
 }
 
 std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, const std::vector<std::vector<bool>>& groups) {

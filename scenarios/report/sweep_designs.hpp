@@ -24,6 +24,9 @@ EachRow stored_rows(const Space& space, const analysis::SweepStream& stream);
 // The standing of every design of a result, by the same overview as its page. A design that an advice only priced is never on the frontier.
 analysis::SweepStandings stored_standings(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice);
 
+// Null for an advice that an earlier release stored, or that has no alternative.
+std::shared_ptr<const analysis::board::Board> stored_board(const Space& space, const analysis::SweepStream& stream, const std::optional<StoredAdvice>& advice);
+
 // Marks at most `most_designs` designs: the members of each group in turn. Of a group that does not fit, it takes a sample that is evenly spread over
 // the costs.
 std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, const std::vector<std::vector<bool>>& groups);

@@ -22,6 +22,7 @@
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/figures/faultless.hpp"
 #include "scenarios/run/gap_lives.hpp"
+#include "scenarios/run/kind_metrics.hpp"
 #include "scenarios/run/solutions.hpp"
 #include "scenarios/run/solved.hpp"
 
@@ -398,6 +399,10 @@ void put_availability(const world::Options& world, const Structure& structure, c
   }
   add_capabilities(world, std::nullopt, capabilities, report.metrics);
   if (world.modes.empty()) clear_unfounded_bounds(report);
+  for (std::size_t c = 0; c < world.clusters.size(); ++c) {
+    const analysis::QuorumKinds kinds = quorum_kinds(structure.model(), structure.solver(c), world.modes, solved[c].some);
+    put_solved_kinds(world, c, kinds, gaps.lives() >= 2 ? &gaps.of[c] : nullptr, report.metrics);
+  }
 }
 
 void put_rest(const Scenario& scenario, const world::Options& world, const LoadAnswer& load, analysis::Report& report) {

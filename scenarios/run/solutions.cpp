@@ -39,13 +39,15 @@ std::optional<Solutions> Solutions::of(const world::Options& options) {
   const std::vector<analysis::Dual> laws = analysis::laws_of(*model);
   Solutions solutions;
   for (std::size_t c = 0; c < model->clusters.size(); ++c) {
-    const analysis::QuorumAnswer quorum = analysis::QuorumSolver(*model, c).solve(laws);
+    const analysis::QuorumSolver solver(*model, c);
+    const analysis::QuorumAnswer quorum = solver.solve(laws);
     const std::vector<double> rates = analysis::loss_rates(*model, c);
     const clients::Rules rules = options.services.clients.empty() ? clients::Rules{} : options.services.clients[c].rules;
     solutions.clusters_.push_back({model->clusters[c].name, metric_prefix(options, c), quorum,
                                    analysis::variance_of_losses(*model, c, options.modes, rates), analysis::start_bias(*model, c, options.horizon),
                                    analysis::full_disk_shares(options, c), analysis::losses_by_mode(*model, options, c, quorum.some, rates),
-                                   rules.free_share, clients::grace(rules, clients::Disruption::Kind::no_quorum) > 0ns});
+                                   rules.free_share, clients::grace(rules, clients::Disruption::Kind::no_quorum) > 0ns,
+                                   quorum_kinds(*model, solver, options.modes, quorum.some)});
   }
   return solutions;
 }

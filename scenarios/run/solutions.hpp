@@ -10,6 +10,7 @@
 #include "analysis/exact/capability.hpp"
 #include "analysis/exact/combine.hpp"
 #include "analysis/exact/detail/mode_losses.hpp"
+#include "analysis/exact/detail/quorum_kinds.hpp"
 #include "scenarios/run/figures/detail/solved_data_loss.hpp"
 #include "scenarios/run/gap_lives.hpp"
 
@@ -33,6 +34,7 @@ class Solutions {
   // Extends the result of check() to the rare faults.
   void check(const analysis::EpisodeEstimates& episodes, std::vector<analysis::SelfCheck>& checks) const;
   void put_into(const analysis::EpisodeEstimates& episodes, analysis::Metrics& metrics) const;
+  const analysis::QuorumKinds& kinds_of(std::size_t cluster) const { return clusters_[cluster].kinds; }
 
  private:
   struct Cluster {
@@ -44,6 +46,7 @@ class Solutions {
     std::vector<analysis::ModeLosses> modes{};
     double free_share = 0;              // As in clients::Rules.
     bool are_losses_outlasted = false;  // Commands can outlast a lost quorum, so its time does not say how many fail.
+    analysis::QuorumKinds kinds{};
 
     // Adds the solved parts to the simulated ones. `failed` is absent if failed commands are not counted.
     void put_into(analysis::Summary::Excess excess, std::optional<analysis::Estimate> failed, analysis::Metrics& metrics) const;

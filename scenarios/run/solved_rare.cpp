@@ -14,6 +14,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/exact_metrics.hpp"
 #include "scenarios/run/gap_lives.hpp"
+#include "scenarios/run/kind_metrics.hpp"
 #include "scenarios/run/rare_answer.hpp"
 #include "scenarios/run/solutions.hpp"
 #include "scenarios/run/solved.hpp"
@@ -143,6 +144,7 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
     }
     add_metrics(at, estimate, answer.report.metrics);
     analysis::set_cluster(std::span(answer.report.metrics).subspan(first), at);
+    put_kinds_by_ratio(question.world, c, has_gaps ? &lives.of(c) : nullptr, answer.report.metrics);
     answer.report.self_checks.push_back(check(model, c, found));
     paths += estimate.diagnostics.paths;
     worst = std::max(worst, estimate.relative_error);

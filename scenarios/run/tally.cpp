@@ -14,6 +14,7 @@
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/faultless.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/kind_metrics.hpp"
 #include "scenarios/run/reconcile.hpp"
 #include "scenarios/run/figures/recovery.hpp"
 #include "sim/base/bytes.hpp"
@@ -197,6 +198,11 @@ analysis::Report Tally::look(const Known& known) const {
   analysis::Report report;
   report.metrics = summary_.metrics();
   report.self_checks = improve(known, report.metrics);
+  const auto episodes = estimates(known);
+  for (std::size_t c = 0; c < known.world.clusters.size(); ++c) {
+    const analysis::QuorumKinds* solved = known.solutions ? &known.solutions->kinds_of(c) : nullptr;
+    put_simulated_kinds(known.world, c, {summary_, episodes ? &*episodes : nullptr, solved}, report.metrics);
+  }
   summary_.put_promises(report.metrics);
   set_origins(report.metrics, analysis::Origin::simulated);
   put_assumed_shares(known.world, report.metrics);

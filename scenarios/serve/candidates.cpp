@@ -21,8 +21,6 @@ Paper completed_paper(Paper paper, const Decision& decision, const std::vector<N
     paper.subject = "One design";
     paper.headline = first.side->name + ": " + analysis::verdict_text(first.verdict);
     paper.sentences = {analysis::verdict_said(first.verdict), "It was not compared with other designs."};
-  } else if (first.standing.empty()) {
-    paper.sentences.push_back("The paper's picture and bill are those of " + first.side->name + '.');
   }
   std::map<std::string, std::vector<std::string>> names;  // By what they assume.
   for (const NamedDesign& one : candidates)
@@ -65,7 +63,8 @@ Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candida
     cards.push_back({sides[i].name, analysis::scorecard_of({&judged.metrics, judged.verdict, &subjects[i]})});
   }
   analysis::ShortAnswer answer;
-  answer.title = sides.size() == 1 ? designs.paper->headline : decision.headline(decision.sides.front().side->name);
+  answer.title = designs.paper->headline;
+  answer.board = decision.board;
   answer.sentences = designs.paper->sentences;
   answer.alarms = designs.paper->alarms;
   answer.table = analysis::side_by_side(cards);

@@ -158,7 +158,7 @@ std::string tried_point(const Scenario& scenario, const analysis::Report& report
     kept.name = name;
     kept.cluster.clear();
   };
-  for (const std::string& name : {std::string(named::downtime), analysis::in_bytes(named::throughput_healthy)})
+  for (const std::string& name : {std::string(named::downtime), std::string(named::quorum_infrastructure), analysis::in_bytes(named::throughput_healthy)})
     keep(worst_of(report.metrics, name), name);
   for (const analysis::ScoreRow& row : analysis::score_rows()) {
     if (row.loss)

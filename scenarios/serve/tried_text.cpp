@@ -31,6 +31,7 @@ void add_loss_metrics(const Json& losses, analysis::Metrics& metrics) {
   std::size_t next = 0;
   for (const analysis::ScoreRow& row : analysis::score_rows()) {
     if (!row.loss) continue;
+    if (next == losses.size() && !row.is_protection) break;  // Release 0.4.0 saved no row for systemic faults.
     const Json& one = losses.at(next++);
     add(row.loss->per_year, 0, false, {});
     if (one.is_null()) continue;

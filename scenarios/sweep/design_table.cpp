@@ -128,7 +128,7 @@ class DesignTable {
     keep_cluster(cluster_, row.metrics);
     shortlisted_ += overview_.is_on_shortlist(row.point) ? 1U : 0U;
     Line line = line_of(row);
-    if (!shows_all_ && !order_ && line.rank > Rank::frontier) return;
+    if (!shows_all_ && !order_ && line.rank > Rank::spare) return;
     const std::size_t most = overview_.has_conditions() && !order_ ? usual_conditions : usual_rows;
     if (!shows_all_ && lines_.size() == most) {
       const auto last = std::max_element(lines_.begin(), lines_.end(), is_more_relevant);
@@ -140,7 +140,7 @@ class DesignTable {
   }
 
   AnswerTable table() {
-    if (!shows_all_ && !order_ && shortlisted_ > 0) std::erase_if(lines_, [](const Line& line) { return line.rank == Rank::frontier; });
+    if (!shows_all_ && !order_ && shortlisted_ > 0) std::erase_if(lines_, [](const Line& line) { return line.rank == Rank::spare; });
     std::sort(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.order < b.order; });
     AnswerTable table{.keys = space_.dimensions().size(), .is_long = true};
     table.rows.resize(lines_.size());
@@ -157,7 +157,7 @@ class DesignTable {
   }
 
  private:
-  enum class Rank : std::uint8_t { best, shortlist, without_figures, frontier, other };  // The frontier is shown if all designs are ruled out.
+  enum class Rank : std::uint8_t { best, shortlist, without_figures, spare, other };  // Spare rows are shown if all designs are ruled out.
   struct Line {
     std::uint64_t point = 0;
     Rank rank = Rank::other;
@@ -188,7 +188,7 @@ class DesignTable {
     if (overview_.is_best(row.point)) return Rank::best;
     if (overview_.has_conditions()) return Rank::other;
     if (row.metrics.empty()) return Rank::without_figures;
-    return overview_.is_on_shortlist(row.point) ? Rank::shortlist : overview_.is_on_frontier(row.point) ? Rank::frontier : Rank::other;
+    return overview_.is_on_shortlist(row.point) ? Rank::shortlist : shortlisted_ == 0 ? Rank::spare : Rank::other;
   }
 
   Line line_of(const Row& row) const {

@@ -172,7 +172,7 @@ void Overview::mark_frontier() {
     aims.back().others.back() = figures.verdict == analysis::DesignVerdict::Kind::met ? 0 : 1;
   }
   const std::vector<bool> marks = frontier_of(*space_, points, aims);
-  for (std::size_t i = 0; i < marks.size(); ++i) points_[i].is_on_frontier = marks[i];
+  for (std::size_t i = 0; i < marks.size(); ++i) points_[i].is_on_frontier = marks[i] && !points_[i].has_failed;
 }
 
 // A metric that is the same for all designs decides nothing, so it is not named.

@@ -194,11 +194,13 @@ void Overview::add_total(analysis::ShortAnswer& answer) const {
 }
 
 void Overview::add_pick(analysis::ShortAnswer& answer) const {
+  // The board names no choice between conditions.
+  const auto topic = has_conditions() ? analysis::AnswerLine::Topic::other : analysis::AnswerLine::Topic::choice;
   if (!pick_) {
-    for (analysis::AnswerLine& line : extremes()) answer.lines.push_back(std::move(line));
+    for (analysis::AnswerLine& line : extremes()) answer.lines.emplace_back(std::move(line)).topic = topic;
     add_open_rankings(answer);
-    answer.lines.push_back({"Best design", std::string(has_conditions() ? "the one with the least downtime; " : "") +
-                                               "add 'expect:' to get the cheapest one that is good enough"});
+    const std::string least = has_conditions() ? "the one with the least downtime; " : "";
+    answer.lines.push_back({.figure = "Best design", .words = least + "add 'expect:' to get the cheapest one that is good enough", .topic = topic});
     return;
   }
   const bool is_priced = one_currency_ && std::isfinite(pick_->cost);
@@ -220,6 +222,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   }
   if (!figures.empty()) words += fmt::format("; {}{}", has_conditions() ? "at worst " : "", fmt::join(figures, ", "));
   answer.lines.push_back({!is_met ? "Closest" : has_conditions() ? "Safe choice" : "Best design", words + but_less_safe(pick_->point)});
+  answer.lines.back().topic = topic;
   analysis::add_line(whole, answer.lines);
   if (is_by_total() && is_met) add_total(answer);
   std::string options;  // A short name is no key of a file.
@@ -266,7 +269,7 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
     if (others > 0)
       text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
     if (pick_)
-      answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open});
+      answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open, analysis::AnswerLine::Topic::other_design});
     else
       answer.alarms.push_back(std::move(text));
   }

@@ -79,7 +79,8 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   analysis::Sheet sheet{.key = "front",
                         .title = "Worth their price",
                         .method =
-                            "designs that no other beats in both cost and downtime, although others may survive more or lose less; the extra cost is "
+                            "designs that are not ruled out and that no other beats in both cost and downtime, although others may survive more or "
+                            "lose less; the extra cost is "
                             "against the next cheaper one that is clearly worth its price",
                         .columns = columns_of(*space_, {{"nines", "nines", "nines"},
                                                         {"downtime", "downtime", "min/year"},
@@ -175,7 +176,7 @@ analysis::Sheet Overview::best() const {
 analysis::Sheet Overview::frontier() const {
   analysis::Sheet sheet{.key = "frontier",
                         .title = {},
-                        .method = "designs that no other beats in " + aims_said("downtime") + " together",
+                        .method = "designs that are not ruled out and that no other beats in " + aims_said("downtime") + " together",
                         .columns = columns_of(*space_, {{"downtime", "", "min/year"},
                                                         {"quorum_losses", "", "1/year"},
                                                         {"throughput", "", "1/s"},
@@ -247,10 +248,9 @@ analysis::Book Overview::book(const std::string& name) const {
             (solved_ > 0 ? "; " + analysis::counted(solved_, "points") + " solved" : "");
   book.headline.push_back(line + '.');
   std::vector<const Figures*> priced = comparable();
-  if (priced.size() > 1 && one_currency_)
-    book.sheets.push_back(front(std::move(priced)));
-  else
-    book.sheets.push_back(best());
+  const bool has_front = priced.size() > 1 && one_currency_;
+  std::erase_if(priced, [](const Figures* figures) { return figures->has_failed; });
+  book.sheets.push_back(has_front ? front(std::move(priced)) : best());
   book.answer = answer(name);
   book.sheets.push_back(frontier());
   if (verdict() != Verdict::passed) book.sheets.push_back(misses());

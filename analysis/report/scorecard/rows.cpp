@@ -49,7 +49,7 @@ ScoreRow loss_row(LossKind kind, std::string_view noun, std::string_view verb) {
           .metric = loss_metric(kind, "seconds"),
           .matters = twice_as_many,
           .absent = "not in the model",
-          .is_protection = true,
+          .is_protection = kind != LossKind::systemic,  // No layout protects against these.
           .loss = ScoreRow::Loss{kind, verb, loss_metric(kind, "share"), loss_metric(kind, "data"), loss_metric(kind, "per_year")}};
 }
 
@@ -84,6 +84,7 @@ std::span<const ScoreRow> score_rows() {
       loss_row(region_destroyed, "{region}", "destroyed"),
       loss_row(regions_destroyed, "all {region}s", "destroyed"),
       loss_row(deletion, "data", "deleted"),
+      loss_row(systemic, "operator error/bug", ""),
   };
   return rows;
 }
@@ -94,6 +95,8 @@ const ScoreRow* score_row_of(std::string_view metric) {
 }
 
 bool is_on_scorecard(std::string_view metric) {
+  for (const char* part : {named::downtime_infrastructure, named::downtime_systemic, named::quorum_infrastructure, named::quorum_systemic})
+    if (metric == part) return true;
   return std::ranges::any_of(score_rows(), [&](const ScoreRow& row) {
     return row.metric == metric || (row.loss && (row.loss->share == metric || row.loss->data == metric || row.loss->per_year == metric));
   });

@@ -51,7 +51,7 @@ struct ScoreRow {
 
 std::span<const ScoreRow> score_rows();
 const ScoreRow* score_row_of(std::string_view metric);  // Null if no row shows this metric.
-bool is_on_scorecard(std::string_view metric);          // Also true for the other metrics of a loss.
+bool is_on_scorecard(std::string_view metric);          // Also true for the other metrics of a loss, and for the parts of a total.
 
 inline constexpr Margin lost_data_matters{0.25, 1};
 

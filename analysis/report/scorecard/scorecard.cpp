@@ -44,7 +44,8 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
                      .reason = data->detail,
                      .worker_wait_s = of_workers("worker_wait"),
                      .worker_share = of_workers("worker_share"),
-                     .may_workers_wait_longer = is_least(find(metrics, in_cluster(cluster, loss_metric(loss.kind, "worker_wait"))))};
+                     .may_workers_wait_longer = is_least(find(metrics, in_cluster(cluster, loss_metric(loss.kind, "worker_wait")))),
+                     .ends_early = share->detail == ends_before_the_fault};
 }
 
 // A cluster in one zone has no metric for its throughput without that zone.
@@ -78,7 +79,7 @@ class Scorer {
       put_loss(*row.loss, score);
     else
       put_figure(score);
-    if (score.text.empty()) score.text = is_complete_ ? row.absent : not_recorded;
+    if (score.text.empty()) score.text = is_recorded(row) ? row.absent : not_recorded;
     if (score.words.empty()) score.words = score.text;
     return score;
   }
@@ -104,6 +105,9 @@ class Scorer {
   }
 
  private:
+  // Release 0.4.0 has all rows but that of the systemic faults.
+  bool is_recorded(const ScoreRow& row) const { return is_complete_ && (!row.loss || worst_of(*design_.metrics, row.loss->per_year) != nullptr); }
+
   Subject::Cluster cluster_called(std::string_view name) const {
     const auto found = std::ranges::find_if(subject_.clusters, [&](const Subject::Cluster& one) { return name.empty() || one.name == name; });
     if (found != subject_.clusters.end()) return *found;
@@ -135,6 +139,8 @@ class Scorer {
     if (row.words != nullptr) score.words = row.words(figures, subject_);
     if (metric == nullptr) return;
     score.text = figure_text(*metric, figures.cluster);
+    if (row.metric == named::data_loss && metric->value && metric->high && !metric->detail.empty())
+      score.text += "; at worst " + frequency_said(*metric->high);
     score.is_known = !score.text.empty();
     score.value = metric->value;
     score.unit = metric->unit;
@@ -159,7 +165,7 @@ class Scorer {
   }
 
   void put_loss(const ScoreRow::Loss& names, Score& score) const {
-    score.title += ' ' + std::string(names.verb);
+    if (!names.verb.empty()) score.title += ' ' + std::string(names.verb);
     score.loss = outcome_of(*score.row, *design_.metrics, design_.cluster);
     if (!score.loss && names.kind == LossKind::link && cluster_called(design_.cluster).zones == 1)
       score.text = std::string("none: it has one ") + design_.places.zone;

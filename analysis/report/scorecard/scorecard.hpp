@@ -16,6 +16,9 @@ inline constexpr const char* not_recorded = "not recorded";  // A result of an e
 // The cause of a wait that a few clients exceed, in Metric::detail. Its range does not show this, because elections give ranges too.
 inline constexpr std::string_view cause_with_late_dials = "keep-alive and late dials";
 
+// In Metric::detail of the share of a loss: clients are served again while the fault still lasts.
+inline constexpr std::string_view ends_before_the_fault = "ends before the fault";
+
 // What one loss does.
 struct LossOutcome {
   double seconds = 0, share = 0;
@@ -26,6 +29,7 @@ struct LossOutcome {
   std::string reason{};         // Why all data are lost: "no backup".
   double worker_wait_s = 0, worker_share = 0;
   bool may_workers_wait_longer = false;
+  bool ends_early = false;  // Clients are served again while the fault still lasts. Earlier releases did not record this.
 };
 // "21 % of job workers get no job for 2.4 min". Empty unless they wait longer than the requests.
 std::string workers_said(const LossOutcome& loss);

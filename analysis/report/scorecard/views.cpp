@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "analysis/report/layout.hpp"
+#include "analysis/report/scorecard/marks.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/failure_cause.hpp"
@@ -58,7 +59,9 @@ std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecar
   std::vector<std::vector<std::size_t>> groups;
   const Scorecard& first = designs.front().card;
   for (std::size_t r = 0; r < first.size(); ++r) {
-    const auto has_it = [&](const NamedScorecard& one) { return one.card[r].is_known || one.card[r].text == not_recorded; };
+    const auto has_it = [&](const NamedScorecard& one) {
+      return one.card[r].is_known || (one.card[r].text == not_recorded && one.card[r].row->is_protection);
+    };
     if (!first[r].row->loss || std::ranges::none_of(designs, has_it)) continue;
     const auto takes_it = [&](const std::vector<std::size_t>& group) {
       const bool are_related = first[r].row->loss->kind <= LossKind::disk || noun_of(first[group.front()]) == noun_of(first[r]);
@@ -86,14 +89,6 @@ double per_year_of(const Scorecard& card, const std::vector<std::size_t>& rows) 
   return sum;
 }
 
-// "12 days", "5 months", "500 years"
-std::string interval_said(double per_year) {
-  if (per_year <= 0) return "-";
-  if (per_year <= 0.5) return once_in(per_year).substr(per_year > 1e-9 ? std::string_view("once in ").size() : 0);
-  const double months = 12 / per_year;
-  return months >= 2 ? said(std::round(months)) + " months" : time_said(365.25 * 86'400 / per_year);
-}
-
 std::vector<std::vector<std::string>> loss_cells(const Scorecard& card, ScoreDetail detail) {
   const NamedScorecard alone{{}, card};
   std::vector<std::vector<std::size_t>> groups = equal_losses({&alone, 1});
@@ -107,7 +102,7 @@ std::vector<std::vector<std::string>> loss_cells(const Scorecard& card, ScoreDet
     const std::optional<LossOutcome>& loss = card[group.front()].loss;
     if (!loss) return {{"any", "-", not_recorded, not_recorded}};
     rows.push_back({losses_called(card, group), interval_said(per_year_of(card, group)),
-                    failing_said(*loss, "") + (loss->cause.empty() ? "" : " (" + loss->cause + ')'), lost_said(*loss)});
+                    symbol_of(mark_of(*loss)) + (' ' + failing_said(*loss, "")) + (loss->cause.empty() ? "" : " (" + loss->cause + ')'), lost_said(*loss)});
   }
   return rows;
 }
@@ -145,7 +140,9 @@ std::string causes_note(std::span<const NamedScorecard> clusters) {
     for (const Score& score : cluster.card)
       if (score.loss && !meaning_of_cause(score.loss->cause).empty() && seen.insert(score.loss->cause).second)
         note += ' ' + capitalized(score.loss->cause) + ": " + std::string(meaning_of_cause(score.loss->cause)) + '.';
-  return "Each failure hits its worst place and lasts its mean time." + note;
+  return "Each failure hits its worst place and lasts its mean time. The cluster recovers by itself within a minute (✓), recovers slowly, by "
+         "hand or partly (▲), or stays down until the failure ends (✗)." +
+         note;
 }
 
 }  // namespace
@@ -193,12 +190,6 @@ std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs) {
   for (const std::vector<std::size_t>& group : equal_losses(designs))
     all.push_back({capitalized(losses_called(first, group, " fails")), group.front()});
   return all;
-}
-
-double joined_per_year(std::span<const NamedScorecard> designs, std::size_t row) {
-  for (const std::vector<std::size_t>& group : equal_losses(designs))
-    if (group.front() == row) return per_year_of(designs.front().card, group);
-  return 0;
 }
 
 AnswerTable side_by_side(std::span<const NamedScorecard> designs) {

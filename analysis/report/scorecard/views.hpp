@@ -32,9 +32,6 @@ struct JoinedRows {
 };
 // All rows, with those losses joined that have the same outcome in each design. A loss that no design has in its model is left out.
 std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs);
-// How often the first design has any of the losses that are joined with this row. 0 if it is no loss.
-double joined_per_year(std::span<const NamedScorecard> designs, std::size_t row);
-
 // One column for each design.
 AnswerTable side_by_side(std::span<const NamedScorecard> designs);
 

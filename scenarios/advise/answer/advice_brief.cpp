@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "analysis/report/board/board.hpp"
 #include "analysis/report/brief_answer.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
@@ -29,7 +30,7 @@ namespace {
 
 using analysis::AnswerLine;
 
-constexpr std::size_t most_options = 4;  // Rows of the table, with that of the choice.
+constexpr std::size_t most_lines_below_a_board = 12;
 
 std::string brief_cost_words(const Advice& advice) {
   const Candidate& choice = advice.choice.value();
@@ -58,55 +59,12 @@ std::vector<std::string> all_assumptions(const Advice& advice, analysis::Cluster
   return all;
 }
 
-// "✗ not met: RTO 1 h", "✓ met, safer"
-std::string verdict_cell(const OptionRow& row, const Advice& advice) {
-  const analysis::DesignVerdict verdict = as_required(row.verdict);
-  const bool names_one = verdict.obstacles.empty() && !verdict.missed.empty();
-  if (verdict.is_met() && 1 - row.failed_minutes / minutes_a_year < advice.needs.asked_uptime())
-    return analysis::verdict_text(verdict) + ", not by requests";
-  const std::string safety = verdict.is_met() && row.design ? safety_said(*row.design, advice) : "";
-  return analysis::verdict_text(verdict) + (names_one        ? ": " + analysis::requirement_named(verdict.missed.front())
-                                            : safety.empty() ? ""
-                                                             : ", " + safety);
-}
-
-analysis::AnswerTable options_table(const Advice& advice) {
-  using enum analysis::AnswerTable::Align;
-  analysis::AnswerTable table{.headings = {{"Option"}, {"A month", "", right}, {"Down a year", "", right}, {"Requests", "", right}, {"Verdict"}}};
-  if (has_totals(advice)) table.headings[2].title = analysis::total_title;  // It takes the place of the downtime, which it includes.
-  const auto add = [&](const OptionRow& row, const std::string& verdict) {
-    const auto known = [](double value, const std::string& words) { return std::isfinite(value) ? words : "-"; };
-    std::vector<std::string> cells{analysis::plain(row.title), known(row.cost, analysis::money_said(row.cost, advice.currency)),
-                                   known(row.down_minutes, analysis::time_said(60 * row.down_minutes)),
-                                   known(row.failed_minutes, analysis::percent_up(1 - row.failed_minutes / minutes_a_year)), verdict};
-    if (has_totals(advice)) cells[2] = total_cell(row.design.value_or(advice.choice.value()), advice).text;
-    const auto is_same = [&](const std::vector<std::string>& other) {
-      return other == cells || (advice.needs.platforms.empty() && std::equal(cells.begin() + 1, cells.end(), other.begin() + 1));
-    };
-    if (std::none_of(table.rows.begin(), table.rows.end(), is_same)) table.rows.push_back(std::move(cells));
-  };
-  const auto add_site = [&](const Alternative& one) {
-    const Candidate& design = one.candidate;
-    const bool is_choice = &one == &advice.alternatives.front();
-    OptionRow row{one.title + (is_choice ? " (advised)" : ""), design.figures.cost, design.down_minutes, design.failed_minutes, design.verdict};
-    if (!is_choice) row.design = design;
-    add(row, design.verdict.is_met() && !one.objection.empty() ? "warned of" : verdict_cell(row, advice));
-  };
-  if (advice.alternatives.empty()) return {};
-  add_site(advice.alternatives.front());
-  for (const Alternative& one : std::span(advice.alternatives).subspan(1))
-    if (is_asked_about(one)) add_site(one);
-  // A design that can be had is of more use than one that is ruled out.
-  for (const bool is_met : {true, false}) {
-    for (const Reason& reason : advice.reasons)
-      if (reason.row && !reason.options.empty() && reason.row->verdict.is_met() == is_met) add(*reason.row, verdict_cell(*reason.row, advice));
-    for (const Alternative& one : advice.alternatives)
-      if (&one != &advice.alternatives.front() && one.candidate.verdict.is_met() == is_met) add_site(one);
-  }
-  for (const Reason& reason : advice.reasons)
-    if (reason.row && reason.options.empty()) add(*reason.row, verdict_cell(*reason.row, advice));
-  table.rows.resize(std::min(table.rows.size(), most_options));
-  return table.rows.size() > 1 ? table : analysis::AnswerTable{};
+// The description of the choice follows the headline. The lines below the board replace most of its notes.
+std::shared_ptr<const analysis::board::Board> brief_board(const analysis::ShortAnswer& whole) {
+  analysis::board::Board board = *whole.board;
+  board.sentences.insert(board.sentences.begin(), whole.sentences.begin(), whole.sentences.end());
+  board.notes.resize(std::min<std::size_t>(board.notes.size(), 1));
+  return std::make_shared<const analysis::board::Board>(std::move(board));
 }
 
 }  // namespace
@@ -118,14 +76,17 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   answer.losses = {};
   if (answer.next.empty()) answer.next.emplace_back();
   answer.next.front() += answer.next.front().empty() ? "More: --full" : ". More: --full";
-  if (answer.table.rows.empty() && advice.fits) answer.table = options_table(advice);
+  if (whole.board) answer = {.title = answer.title, .alarms = answer.alarms, .sentences = {}, .lines = {}, .next = answer.next};
   const analysis::ClusterFigures figures = figures_of_choice(advice);
   using enum analysis::BriefLines::Need;
   analysis::BriefLines lines;
   analysis::NamedScorecard own = scorecard_of_choice(advice);
   for (analysis::Score& score : own.card)
     if (score.row->metric == analysis::named::cost_month && std::isfinite(advice.choice->figures.cost)) score.words = brief_cost_words(advice);
-  for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief)) lines.add(std::move(line));
+  constexpr std::size_t lines_up_to_availability = 3;  // The board has the figures of the others.
+  std::size_t count = 0;
+  for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief))
+    if (++count <= lines_up_to_availability || !whole.board || line.mark == AnswerLine::Mark::bad) lines.add(std::move(line));
   lines.add(yearly_bills_line(advice));
   const bool must_set_clients = !client_plan(advice.needs, advice.choice->design.site.regions.size()).words.empty();
   lines.add(library_line(advice), must_set_clients ? always : useful);
@@ -141,7 +102,11 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   if (!advice.fits)
     for (const Reason& way : advice.ways_out) lines.add({way.subject, with_options(way)});
   const std::vector<std::string> files = answer.next;
-  lines.fit_into(answer, analysis::most_lines_of_an_advice);
+  lines.fit_into(answer, whole.board ? most_lines_below_a_board : analysis::most_lines_of_an_advice);
+  if (whole.board) {
+    answer.board = brief_board(whole);
+    answer.spacing = analysis::ShortAnswer::Spacing::before_tables;
+  }
   answer.next = files;  // They never give way.
   return answer;
 }

@@ -1,4 +1,4 @@
-// The first screen of an advice: the design, its verdict and cost, and a small table of alternatives.
+// The first screen of an advice: the board, and the verdict and cost of the choice.
 #pragma once
 
 #include "analysis/report/sheets.hpp"

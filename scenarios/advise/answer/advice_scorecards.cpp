@@ -99,13 +99,6 @@ analysis::Metrics scorecard_metrics(const Candidate& design, const Needs& needs)
   return metrics;
 }
 
-std::string safety_said(const Candidate& design, const Advice& advice) {
-  const std::string cluster = cluster_of(advice.needs);
-  const analysis::DesignStanding choice(advice.report.metrics, {}, cluster), other(scorecard_metrics(design, advice.needs), {}, cluster);
-  const bool gains = !given_up(choice, other).empty(), loses = !given_up(other, choice).empty();
-  return gains && loses ? "partly safer" : gains ? "safer" : loses ? "less safe" : "";
-}
-
 analysis::Sheet options_sheet(const Advice& advice) {
   std::vector<analysis::NamedScorecard> options{{advice.alternatives.front().title + " (advised)", scorecard_of_choice(advice).card}};
   const auto add = [&](const std::string& title, const Candidate& design, const analysis::DesignVerdict& verdict) {

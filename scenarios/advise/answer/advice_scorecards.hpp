@@ -20,9 +20,6 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice);
 // The metrics of the scorecard of a design other than the choice. Its availability is that of the search: nothing is solved again.
 analysis::Metrics scorecard_metrics(const Candidate& design, const Needs& needs);
 
-// "safer", "less safe" or "partly safer" than the choice; empty if both survive and lose about the same.
-std::string safety_said(const Candidate& design, const Advice& advice);
-
 // The scorecards of the choice and of the other designs that the advice names, side by side. Its key is "options".
 analysis::Sheet options_sheet(const Advice& advice);
 

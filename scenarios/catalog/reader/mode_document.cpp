@@ -309,6 +309,10 @@ Fields<ModeDocument> Table<ModeDocument>::fields() {
       optional_field<Enum<failure::Evidence>, &ModeDocument::duration_evidence>(
           "durationEvidence",
           "The same for the duration. Default: as 'evidence' and 'source' say if the scenario gives the duration, else as in the catalogue."),
+      optional_field<Enum<failure::FaultKind>, &ModeDocument::kind>(
+          "kind",
+          "Systemic faults are operator errors and bugs that hit the whole cluster at once. Default: systemic for the scope cluster, unless "
+          "the fault is planned, stops only exports, or has 'within'."),
   };
   return all;
 }
@@ -410,6 +414,9 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
     if (document.deletes.given) context.error(document.deletes.place, "'deletes' needs 'scope: cluster' and 'effect: replace'");
     mode.deletes = false;
   }
+  if (document.kind.given) mode.kind = *document.kind;
+  if (document.kind.given && mode.kind == failure::FaultKind::systemic && mode.scope != failure::Scope::cluster)
+    context.error(document.kind.place, "'kind: systemic' needs 'scope: cluster', because such a fault hits the whole cluster at once");
   if (document.source.given) mode.source = *document.source;
   apply_evidence(document, mode);
   if (!document.components.empty()) mode.components.clear();

@@ -56,6 +56,7 @@ struct ModeDocument {
   Written<failure::Evidence> evidence{};
   Written<bool> deletes{};
   Written<failure::Evidence> duration_evidence{};
+  Written<failure::FaultKind> kind{};
 };
 
 template <>
@@ -96,6 +97,12 @@ struct Words<failure::Effect> {
 template <>
 struct Words<failure::Evidence> {
   static constexpr std::pair<const char*, failure::Evidence> words[] = {{"assumed", failure::Evidence::assumed}, {"measured", failure::Evidence::measured}};
+};
+
+template <>
+struct Words<failure::FaultKind> {
+  using enum failure::FaultKind;
+  static constexpr std::pair<const char*, failure::FaultKind> words[] = {{"infrastructure", infrastructure}, {"systemic", systemic}};
 };
 
 template <>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <exception>
 #include <span>
 #include <stdexcept>
@@ -17,6 +18,7 @@
 #include "scenarios/cli/commands/single_run.hpp"
 #include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/signals.hpp"
+#include "scenarios/run/figures/board_design.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -73,6 +75,31 @@ analysis::DesignVerdict stored_verdict(const Row& row, ByteReader& from) {
   return verdict;
 }
 
+void store_terms(const analysis::board::Terms& terms, ByteWriter& to) {
+  to.word(std::bit_cast<std::uint64_t>(terms.load_per_s));
+  to.byte(terms.is_systemic_assumed ? 1 : 0);
+  to.number(terms.targets.size());
+  for (const analysis::board::Target& target : terms.targets) {
+    to.text(target.metric);
+    to.word(std::bit_cast<std::uint64_t>(target.value));
+    to.byte(target.is_minimum ? 1 : 0);
+  }
+}
+
+analysis::board::Terms stored_terms(ByteReader& from) {
+  analysis::board::Terms terms;
+  if (from.finished()) return terms;  // Earlier releases end here.
+  terms.load_per_s = std::bit_cast<double>(from.word());
+  terms.is_systemic_assumed = from.byte() != 0;
+  terms.targets.resize(from.count(10));
+  for (analysis::board::Target& target : terms.targets) {
+    target.metric = from.text();
+    target.value = std::bit_cast<double>(from.word());
+    target.is_minimum = from.byte() != 0;
+  }
+  return terms;
+}
+
 std::string bytes_of_answer(const BatchAnswer& answer) {
   ByteWriter to;
   to.byte(batch_answer_format);
@@ -91,6 +118,7 @@ std::string bytes_of_answer(const BatchAnswer& answer) {
     to.byte(static_cast<std::uint8_t>(score.mark));
   }
   store_verdict(answer.verdict, to);
+  store_terms(answer.terms, to);
   return to.take();
 }
 
@@ -135,6 +163,7 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
   answer.product = distinct_of_clusters(report.subject, [](const auto& cluster) { return cluster.words.name; });
   answer.commands = distinct_of_clusters(report.subject, [](const auto& cluster) { return cluster.commands; });
   answer.verdict = analysis::verdict_of(report);
+  answer.terms = board_terms(loaded->source->scenario(), loaded->source->scenario().expect);
   answer.card = analysis::scorecard_of({&report.metrics, answer.verdict, &report.subject});
   answer.row = {.replications = report.provenance.replications,
                 .years = report.provenance.years,
@@ -186,6 +215,7 @@ std::optional<BatchAnswer> batch_answer_in(std::string_view bytes, analysis::Enf
   for (analysis::Expectation& line : answer.row.expectations) line.place = stored_place(from);
   answer.card = stored_card(answer.row, from);
   answer.verdict = stored_verdict(answer.row, from);
+  answer.terms = stored_terms(from);
   answer.enforced = enforced;
   if (enforced == analysis::Enforced::verdict) answer.exit = enforced_exit(answer.exit, answer.verdict);
   if (!answer.errors.empty()) answer.card.clear();

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "analysis/report/scorecard/scorecard.hpp"
+#include "analysis/report/board/design.hpp"
 #include "analysis/report/verdict_gates.hpp"
 #include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/sweep/rows.hpp"
@@ -26,6 +26,7 @@ struct BatchAnswer {
   bool is_cut_short = false;                                       // By --max-time.
   analysis::DesignVerdict verdict{};                               // A journal keeps of its scope only what JUnit and the table show. `json` has all.
   analysis::Enforced enforced = analysis::Enforced::expectations;  // What `exit` follows.
+  analysis::board::Terms terms{};                                  // A journal keeps no nouns.
 
   std::string status() const;      // For programs: the key of its verdict, "not_judged" or "error".
   std::string error_said() const;  // "a.yaml:3:5: ... (and 2 more errors)". Empty without errors.

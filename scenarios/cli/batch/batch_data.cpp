@@ -8,6 +8,7 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_file.hpp"
+#include "analysis/report/board/views.hpp"
 #include "analysis/report/csv.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/sweep/result.hpp"
@@ -72,7 +73,7 @@ void write_batch_json(const BatchFiles& files, const BatchSummary& summary, cons
                                   {"skipped", files.skipped},
                                   {"skipped_clusters", files.skipped_clusters}});
   head.back() = ',';
-  to(head + "\"scenarios\":[");
+  to(head + "\"board\":" + json(summary.board()) + ",\"scenarios\":[");
   const char* separator = "\n";
   answers([&](BatchAnswer&& answer) { to(std::exchange(separator, ",\n") + json_line(answer)); });
   to("\n]}\n");

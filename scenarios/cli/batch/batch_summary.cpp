@@ -9,6 +9,7 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
+#include "analysis/report/board/views.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/page.hpp"
 #include "analysis/report/scorecard/total.hpp"
@@ -28,19 +29,10 @@ namespace {
 
 constexpr std::ptrdiff_t columns_up_to_requests = 5;
 
-// Keeps the columns that fit on one line, and at least `fewest`. Returns the width that they need.
-std::size_t keep_first_columns(analysis::AnswerTable& table, std::size_t fewest, std::size_t room) {
-  constexpr std::size_t gap = 2;
-  std::size_t kept = 0, used = 0;
-  for (; kept < table.headings.size(); ++kept) {
-    std::size_t widest = analysis::width(table.headings[kept].title);
-    for (const std::vector<std::string>& row : table.rows) widest = std::max(widest, analysis::width(analysis::plain(row[kept])));
-    if (kept >= fewest && used + gap + widest > room) break;
-    used += gap + widest;
-  }
-  table.headings.resize(kept);
-  for (std::vector<std::string>& row : table.rows) row.resize(kept);
-  return used;
+analysis::board::Design design_of_answer(const BatchAnswer& answer) {
+  analysis::board::Design design = design_of(answer.path, {&answer.row.metrics, answer.verdict}, answer.terms);
+  design.has_error = !answer.errors.empty();
+  return design;
 }
 
 // At least one, so that each scenario has a suite.
@@ -68,7 +60,9 @@ std::vector<analysis::Gate> gates_of_answer(const BatchAnswer& answer) {
 
 BatchSummary::BatchSummary(const BatchFiles& files, const EachAnswer& answers) : files_(&files) {
   std::string fingerprints;
+  analysis::board::Question question{.kind = analysis::board::Question::Kind::list, .most_rows = files.files.size()};
   answers([&](BatchAnswer&& answer) {
+    question.designs.push_back(design_of_answer(answer));
     ++counts_[answer.status()];
     exit_ = graver(exit_, answer.exit);
     if (const analysis::Metric* cost = analysis::find(answer.row.metrics, analysis::named::cost_month))
@@ -86,6 +80,7 @@ BatchSummary::BatchSummary(const BatchFiles& files, const EachAnswer& answers) :
     std::string().swap(answer.json);
     answers_.push_back(std::move(answer));
   });
+  board_ = board_of(question);
   from_.version = program_version();
   from_.build = program_sources();
   from_.scenario = "batch";
@@ -110,6 +105,8 @@ void BatchSummary::add_findings(const BatchAnswer& answer) {
     const bool has_failed = line.verdict == analysis::Verdict::failed;
     findings_.push_back({answer.path, has_failed ? "Not met" : "Undecided", line.text + " (" + line.because + ')', has_failed ? Mark::bad : Mark::open});
   }
+  if (answer.verdict.requirements > 0)
+    for (const std::string& sentence : answer.verdict.scope.decided_by) findings_.push_back({answer.path, "Assumed", sentence, Mark::open});
   if (answer.is_cut_short)
     findings_.push_back({answer.path, "Stopped", "--max-time was up after " + analysis::counted(answer.row.replications, "replications"), Mark::open});
   for (const analysis::Alarm& alarm : answer.row.alarms) findings_.push_back({answer.path, "Alarm", alarm.text, Mark::open});
@@ -136,8 +133,6 @@ std::string BatchSummary::title() const {
 std::vector<std::string> BatchSummary::notes() const {
   std::vector<std::string> all;
   if (counts_.contains("not_judged")) all.emplace_back("Not judged: it has no requirements (expect:).");
-  if (has_several_clusters_)
-    all.emplace_back("Of several clusters, the availability is that of all at once. Each other figure is that of the worst one.");
   if (currencies_.size() > 1)
     all.push_back("Prices are in " + analysis::listed({currencies_.begin(), currencies_.end()}) + "; --currency gives them in one.");
   for (std::string& sentence : skipped_said(*files_)) all.push_back(std::move(sentence));
@@ -152,6 +147,8 @@ analysis::AnswerTable BatchSummary::table() const {
   std::vector<analysis::JoinedRows> columns = analysis::joined_rows(cards);
   if (columns.empty()) columns.push_back({"Verdict"});
   analysis::AnswerTable table{.headings = {{"Scenario"}}, .is_long = true};
+  if (has_several_clusters_)
+    table.notes = {"Of several clusters, the availability is that of all at once. Each other figure is that of the worst one."};
   for (const auto& [title, index] : columns) {
     const analysis::ScoreRow& row = analysis::score_rows()[index];
     table.headings.push_back({title, {}, row.is_verdict() || row.loss ? Align::left : Align::right});
@@ -176,35 +173,32 @@ std::vector<BatchSummary::Column> BatchSummary::further_columns() const {
 }
 
 std::string BatchSummary::text(const analysis::View& view) const {
-  analysis::AnswerTable rows = table();
-  const std::size_t all_columns = rows.headings.size();
-  const std::size_t fewest = columns_up_to_requests + further_columns().size();
-  const std::size_t needed = view.full ? 0 : keep_first_columns(rows, fewest, view.columns);
-  std::string out = analysis::wrapped(title(), "", view.columns) + analysis::text(rows, std::max(needed, view.columns));
-  for (const std::string& note : notes()) out += analysis::wrapped(note, "  ", view.columns);
+  std::string out = analysis::wrapped(title(), "", view.columns) + analysis::board::text(board_, view.columns, view.color);
+  if (view.full) out += analysis::text(table(), view.columns);
+  for (const std::string& note : notes()) out += analysis::wrapped(note, "", view.columns);
   analysis::ShortAnswer rest;
   for (const Finding& one : findings_)
     rest.lines.push_back({one.label, analysis::plain(one.words.starts_with(one.path + ':') ? one.words : one.path + ": " + one.words), one.mark});
   if (view.full)
     for (const std::string& path : files_->skipped) rest.lines.push_back({"Skipped", analysis::plain(path)});
-  if (rows.headings.size() < all_columns)
-    rest.next.push_back(fmt::format("{} more columns, with what each failure does: --full", all_columns - rows.headings.size()));
-  if (all_columns > 2) rest.next.emplace_back("Ranges and assumptions: nines run SCENARIO");
+  if (!view.full) rest.next.emplace_back("All figures: --full");
+  rest.next.emplace_back("Ranges and assumptions: nines run SCENARIO");
   return out + analysis::text(rest, view.columns, view.color).substr(1);  // Without the line of its empty title.
 }
 
 std::string BatchSummary::markdown() const {
   analysis::AnswerTable wrong{.headings = {{"Scenario"}, {"Finding"}, {"Details"}}}, rows = table();
   for (const Finding& one : findings_) wrong.rows.push_back({one.path, one.label, one.words});
-  rows.notes = notes();
-  return analysis::markdown(analysis::ShortAnswer{.title = title(), .alarms = {}, .sentences = {}, .lines = {}, .next = {}, .table = std::move(rows)}) +
-         analysis::markdown(wrong);
+  std::ranges::copy(notes(), std::back_inserter(rows.notes));
+  return "## " + analysis::escaped(title()) + "\n\n" + analysis::board::markdown(board_) + analysis::markdown(wrong) + analysis::markdown(rows);
 }
 
 std::string BatchSummary::page() const {
   using Json = nlohmann::ordered_json;
   Json data{{"title", title()},         {"command", from_.command},   {"version", from_.version},  {"notes", notes()},
             {"columns", Json::array()}, {"scenarios", Json::array()}, {"findings", Json::array()}, {"skipped", files_->skipped}};
+  data["board"] = Json::parse(json(board_));
+  data["table_notes"] = table().notes;
   for (const Finding& one : findings_) data["findings"].push_back({{"path", one.path}, {"label", one.label}, {"words", one.words}});
   for (const BatchAnswer& answer : answers_) {
     Json scores = Json::array();

@@ -21,8 +21,9 @@ class BatchSummary {
   Exit exit_if_enforced() const;
   const analysis::Provenance& provenance() const { return from_; }
   const std::map<std::string, std::size_t>& counts() const { return counts_; }  // By BatchAnswer::status().
+  const analysis::board::Board& board() const { return board_; }
 
-  // Without `view.full`, the table has the first columns of the scorecard, as many as fit.
+  // With `view.full`, the whole scorecards follow the board.
   std::string text(const analysis::View& view) const;
   std::string markdown() const;
   std::string page() const;
@@ -38,7 +39,7 @@ class BatchSummary {
     std::string title;
     std::vector<std::string> cells;
   };
-  std::vector<Column> further_columns() const;  // Those that the scorecard lacks. They are never cut.
+  std::vector<Column> further_columns() const;  // Those that the scorecard lacks.
   void add_findings(const BatchAnswer& answer);
   std::string title() const;
   analysis::AnswerTable table() const;
@@ -52,6 +53,7 @@ class BatchSummary {
   std::map<std::string, std::size_t> counts_;
   std::set<std::string> currencies_;
   bool has_several_clusters_ = false;
+  analysis::board::Board board_;
   Exit exit_ = Exit::fine;
   analysis::Provenance from_;
 };

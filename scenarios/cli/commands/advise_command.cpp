@@ -55,7 +55,7 @@ std::string paper_markdown(const Advice& advice, const analysis::Book& book, con
 std::string advice_text(const Advice& advice, const analysis::Book& book, Format format, const Arguments& arguments) {
   switch (format) {
     case Format::json: return json(book);
-    case Format::markdown: return paper_markdown(advice, book, arguments) + markdown(book);
+    case Format::markdown: return markdown_after_paper(paper_markdown(advice, book, arguments), book);
     default: return text(book);
   }
 }

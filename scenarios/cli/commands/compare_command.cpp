@@ -120,9 +120,15 @@ OtherVersions align_versions(std::vector<Contender>& all, const Arguments& argum
   return said;
 }
 
+void add_sentences(const std::vector<std::string>& sentences, analysis::Book& book) {
+  for (analysis::ShortAnswer* answer : {&book.answer, &book.brief})
+    answer->sentences.insert(answer->sentences.end(), sentences.begin(), sentences.end());
+}
+
 void name_versions(const OtherVersions& others, const std::vector<Contender>& all, analysis::Book& book) {
-  book.answer.alarms.insert(book.answer.alarms.begin(), others.mixed.begin(), others.mixed.end());
-  book.answer.sentences.insert(book.answer.sentences.end(), others.answered_again.begin(), others.answered_again.end());
+  for (analysis::ShortAnswer* answer : {&book.answer, &book.brief})
+    answer->alarms.insert(answer->alarms.begin(), others.mixed.begin(), others.mixed.end());
+  add_sentences(others.answered_again, book);
   const bool is_stored = std::all_of(all.begin(), all.end(), [](const Contender& one) { return one.is_stored; });
   book.version = is_stored ? all.back().provenance.version : program_version();
   book.build = is_stored ? all.back().provenance.build : program_sources();
@@ -247,8 +253,9 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   if (is_new && adopted.empty() && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
     book.answer.title = rules.enforces ? "Passed: the cluster is new, and nothing rules its design out."
                                        : "Passed: the cluster is new, and only --enforce judges its design.";
+  if (arguments.out.empty()) book.brief.next.emplace_back("Charts: -o compared.html");
   name_versions(others, all, book);
-  book.answer.sentences.insert(book.answer.sentences.end(), notes.begin(), notes.end());
+  add_sentences(notes, book);
   const std::string hint = arguments.gate ? hint_at_policy(all, gated, rules) : "";
   if (!hint.empty()) book.answer.sentences.push_back(hint);
   return Exit::fine;
@@ -267,7 +274,10 @@ Exit deliver(const Arguments& arguments, const Compared& compared, AnswerWriter&
   const Format format = arguments.format.value_or(Format::table);
   Exit exit = Exit::fine;
   const auto page = [&] { return page_of_comparison(arguments, all, book); };
-  const auto text_in = [&](Format kind) { return paper_before(kind, all, book, arguments) + text_of(kind, book, gated, from, arguments); };
+  const auto text_in = [&](Format kind) {
+    const std::string paper = paper_before(kind, all, book, arguments);
+    return paper.empty() ? text_of(kind, book, gated, from, arguments) : markdown_after_paper(paper, book);
+  };
   if (const auto written = out.write(text_in, {}, page); !written) {
     log_errors(written.error());
     exit = Exit::input_or_output;

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/report/format.hpp"
+#include "analysis/report/board/views.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/scorecard/views.hpp"
 #include "analysis/stats/text.hpp"
@@ -46,12 +47,12 @@ std::string misused_options(const Arguments& typed) {
 
 constexpr const char* designs_begin = R"({"schema_version": 1, "tool": "nines", "designs": [)";
 
-Exit print_standings(const analysis::SweepStandings& standings) {
+Exit print_standings(const analysis::SweepStandings& standings, const analysis::board::Board* board) {
   std::string text = designs_begin;
   for (const analysis::SweepStandings::Point& one : standings.points)
     text += fmt::format(R"({}{{"point": {}, "verdict": "{}", "frontier": {}, "best": {}, "shortlist": {}}})", &one == standings.points.data() ? "\n  " : ",\n  ",
                         one.point, standings.verdicts[one.verdict], one.is_on_frontier, one.is_best, one.is_on_shortlist);
-  return print(text + "\n]}\n");
+  return print(text + "\n], \"board\": " + (board == nullptr ? "null" : json(*board)) + "}\n");
 }
 
 // The text of each row of a design's scorecard, on one line.
@@ -144,7 +145,8 @@ Exit report_sweep_designs(Arguments again) {
   const auto stored = stored_space(again, *stream);
   if (!stored) return stored.error();
   if (again.full) return print_scorecards(*stored, *stream);
-  if (again.format == Format::json) return print_standings(stored_standings(stored->space, *stream, stored->advice));
+  if (again.format == Format::json)
+    return print_standings(stored_standings(stored->space, *stream, stored->advice), stored_board(stored->space, *stream, stored->advice).get());
   if (again.format)
     return print_rows(SweepResult(stored->space, stored_rows(stored->space, *stream)), again.format == Format::csv ? ResultKind::csv : ResultKind::jsonl);
   auto design = again.sweep.only.empty() ? best_design(file, *stored, *stream) : selected_design(again, stored->space, *stream);

@@ -27,6 +27,7 @@
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/design_table.hpp"
+#include "scenarios/sweep/sweep_board.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -56,6 +57,7 @@ std::string headline_of(const Overview& overview, const SweepSetup& setup) {
 analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   analysis::Book all = result.overview().book(setup.provenance.scenario);
   all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
+  all.answer.board = std::make_shared<const analysis::board::Board>(sweep_board(setup.points->space(), result.overview(), result.rows()));
   if (arguments.enforce) {
     const Verdict outcome = SweepGates(arguments, setup, result).outcome();
     all.verdict = outcome == Verdict::passed ? "passed" : outcome == Verdict::failed ? "failed" : "undecided";
@@ -65,6 +67,24 @@ analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, cons
   if (!note.empty()) all.headline.push_back(note);
   for (const std::string& made_by : result.notes()) all.notes.push_back(made_by);
   return all;
+}
+
+// The board, and the lines that it does not replace. A table that the user has shaped takes its place.
+analysis::ShortAnswer brief_of_sweep(analysis::ShortAnswer answer, const Arguments& arguments, const Overview& overview) {
+  answer.title += overview.replications() == 0 ? ", computed analytically" : ", simulated";
+  if (const TableChoice table = table_choice(arguments); !table.metrics.empty() || !table.sort.empty()) {
+    answer.board = nullptr;
+    if (answer.table.rows.size() < overview.points()) answer.next.emplace_back("All rows: --full");
+    return answer;
+  }
+  answer.table = {};
+  answer.spacing = analysis::ShortAnswer::Spacing::before_tables;
+  using enum analysis::AnswerLine::Topic;
+  std::erase_if(answer.lines, [](const analysis::AnswerLine& line) { return line.topic == choice; });
+  if (std::erase_if(answer.lines, [](const analysis::AnswerLine& line) { return line.topic == other_design; }) > 0)
+    answer.next.emplace_back("Alarms of other designs: --section point_alarms");
+  answer.next.emplace_back(std::string("Ranges and all figures: --full") + (arguments.out.empty() ? "      Charts: -o sweep.html" : ""));
+  return answer;
 }
 
 Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
@@ -88,14 +108,12 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
     case Format::hdf5: break;
   }
   analysis::Book shown = book();
-  if (arguments.write.empty() && writes_best(result.overview()) && arguments.command == Command::sweep)
-    shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
-  if (shown.answer.table.rows.size() < result.overview().points()) shown.answer.next.emplace_back("All rows: --full");
   const Overview& overview = result.overview();
-  if (setup.loaded.is_ad_hoc && setup.method == Sweep::Method::exact && !arguments.method && arguments.command == Command::sweep)
-    shown.answer.next.emplace_back("These designs are solved. To simulate them: --method simulate");
+  if (arguments.write.empty() && writes_best(overview) && arguments.command == Command::sweep)
+    shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
   if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && gates.outcome() != Verdict::passed && overview.verdict_of_fit() == Verdict::passed)
     shown.answer.next.emplace_back("Exit code 0 if one design fits: --pass any");
+  shown.brief = brief_of_sweep(shown.answer, arguments, overview);
   Arguments rest = arguments;
   std::erase_if(rest.sections, is_metric_section);
   return print(shown, rest);

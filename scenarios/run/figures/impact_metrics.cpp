@@ -48,7 +48,8 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
     time.origin = analysis::Origin::approximated;
     time.method = fmt::format("lower bound, without the wait for {}: {}", worst.omitted_wait, of.method);
   }
-  out.push_back(calculated_figure(family + "share", worst.share, "1", of.method));
+  analysis::Metric& share = out.emplace_back(calculated_figure(family + "share", worst.share, "1", of.method));
+  if (worst.time.value > 0 && worst.time.value < of.fault_s) share.detail = analysis::ends_before_the_fault;
 }
 
 const char* why_all_is_lost(LossKind kind, const world::Options& world, std::size_t cluster) {
@@ -110,6 +111,31 @@ void add_loss(const std::string& family, const std::vector<LossCase>& cases, con
   out.push_back(calculated_figure(family + "per_year", {per_year, per_year, per_year}, "1/year", "the rates of the faults that are about as bad"));
 }
 
+// Short slips and long errors differ widely. Their row has the mean, so that its frequency and its time give their downtime.
+void add_systemic_loss(const std::string& family, const std::vector<LossCase>& cases, analysis::Metrics& out) {
+  double per_year = 0, lost_s = 0;
+  analysis::TimeRange time{};
+  double failed_s = 0;
+  for (const LossCase& one : cases) per_year += one.per_year;
+  if (per_year <= 0) return add_loss(family, {}, "", out);
+  for (const LossCase& one : cases) {
+    const double weight = one.per_year / per_year;
+    const analysis::TimeRange& own = one.impact->time;
+    time = time + analysis::TimeRange{weight * own.value, weight * own.low, weight * own.high};
+    failed_s += weight * one.impact->failed_s();
+    lost_s = std::max(lost_s, one.lost_s);
+  }
+  const auto is_open = [](const LossCase& one) { return one.impact->may_last_longer(); };
+  ClientImpact mean = *std::ranges::max(cases, {}, [](const LossCase& one) { return one.per_year * one.impact->failed_s(); }).impact;
+  const double share = time.value > 0 ? std::min(1.0, failed_s / time.value) : 0;
+  mean.time = time;
+  mean.share = {share, share, share};
+  if (const auto open = std::ranges::find_if(cases, is_open); open != cases.end()) mean.omitted_wait = open->impact->omitted_wait;
+  add_impact(family, {{mean}, {}, "the mean of the systemic faults, weighted by their rates"}, out);
+  out.push_back(lost_data(family + "data", lost_s, world::DataLost::nothing, ""));
+  out.push_back(calculated_figure(family + "per_year", {per_year, per_year, per_year}, "1/year", "the sum of their rates"));
+}
+
 std::vector<std::string> names_of_place(const failure::Site& site, const failure::Element& place) {
   const std::vector<std::string>& names = failure::names_of(site, place.scope);
   return failure::is_pair(place.scope) ? std::vector{names[place.a], names[place.b]} : std::vector{names[place.a]};
@@ -127,6 +153,7 @@ std::string succession_words(const world::Options& world, const analysis::Succes
 std::optional<LossKind> loss_kind_of(const failure::Mode& mode) {
   using failure::Scope;
   const failure::EffectTraits does = traits(mode.effect);
+  if (is_systemic(mode) && does.disk != failure::DiskDamage::all) return LossKind::systemic;
   if (!does.crashes() && !does.cuts) return std::nullopt;
   if (mode.deletes) return LossKind::deletion;
   if (failure::is_link(mode.scope)) return LossKind::link;
@@ -149,7 +176,7 @@ FaultImpacts::FaultImpacts(const Scenario& scenario, const world::Options& world
     std::vector<OfMode>& of_cluster = all_.emplace_back();
     for (std::vector<ClientImpact>& impacts : analysis::impacts_of(plan, c, load)) {
       const failure::Mode& mode = plan.options.modes[of_cluster.size()];
-      OfMode& one = of_cluster.emplace_back(OfMode{std::move(impacts), {}, {}});
+      OfMode& one = of_cluster.emplace_back(OfMode{std::move(impacts), {}, {}, world::mean_repair_s(mode)});
       if (one.impacts.empty()) continue;
       one.place = names_of_place(plan.site, one.impacts.front().place);
       one.method = fmt::format("{} on {} for {}", mode.name, fmt::join(one.place, ","), analysis::time_said(world::mean_repair_s(mode)));
@@ -176,8 +203,14 @@ analysis::Metrics FaultImpacts::metrics(const world::Options& world, Rows rows) 
       for (const ClientImpact& impact : of.impacts)
         cases.at(static_cast<std::size_t>(*kind)).push_back({&of, &impact, per_year * impact.places, most_lost_s(world, c, mode, impact.recovery)});
     }
-    for (std::size_t kind = 0; kind < cases.size(); ++kind)
-      add_loss(prefix + analysis::loss_metric(static_cast<LossKind>(kind), ""), cases.at(kind), why_all_is_lost(static_cast<LossKind>(kind), world, c), out);
+    for (std::size_t index = 0; index < cases.size(); ++index) {
+      const auto kind = static_cast<LossKind>(index);
+      const std::string family = prefix + analysis::loss_metric(kind, "");
+      if (kind == LossKind::systemic)
+        add_systemic_loss(family, cases.at(index), out);
+      else
+        add_loss(family, cases.at(index), why_all_is_lost(kind, world, c), out);
+    }
     analysis::set_cluster(std::span(out).subspan(first), prefix);
   }
   return out;

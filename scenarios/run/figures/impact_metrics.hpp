@@ -25,6 +25,7 @@ class FaultImpacts {
     std::vector<analysis::ClientImpact> impacts;  // See analysis::impacts_of().
     std::vector<std::string> place;               // Of the worst one, as a script names it.
     std::string method;
+    double fault_s = 0;  // The mean duration of the fault itself.
   };
   const OfMode& of(std::size_t cluster, std::size_t mode) const { return all_[cluster][mode]; }
 

@@ -3,8 +3,9 @@ import {name_design, name_field} from './candidates.mjs';
 import {still_assumed} from './controls.mjs';
 
 /**
+ * @typedef {{headings: {title: string}[], rows: string[][], notes: string[]}} SideBySide
  * @typedef {object} Compared
- * @property {{title: string, sentences: string[], alarms: string[], table: Parameters<typeof answer_table>[0]}} answer
+ * @property {{title: string, sentences: string[], alarms: string[], board: Board, table: SideBySide}} answer
  * @property {string} page
  * @property {boolean} has_same_terms
  */
@@ -69,6 +70,20 @@ function candidate_card(one) {
   );
 }
 
+/**
+ * The whole scorecards. The rows in which all candidates are equal are folded.
+ * @param {SideBySide} all
+ */
+function side_by_side(all) {
+  const equal = all.rows.filter(([, ...cells]) => cells.length > 1 && new Set(cells).size === 1),
+    others = all.rows.filter(row => !equal.includes(row));
+  const folded = answer_table({...all, rows: equal, notes: []}, 'What all candidates have in common');
+  return [
+    answer_table({...all, rows: others}, 'The candidates side by side'),
+    folded && el('details', null, el('summary', null, `${counted(equal.length, 'figure is', 'figures are')} the same for all`), folded),
+  ];
+}
+
 function compare_view() {
   const [cards, errors, result] = [el('ul', {class: 'candidates'}), error_box(), el('div', {class: 'compared'})];
   let drawn = '', // The candidates of `result`.
@@ -94,7 +109,8 @@ function compare_view() {
       verbatim('h2', null, answer.title),
       verbatim('p', null, tight(answer.sentences.join(' '))),
       !has_same_terms && sharing_offer(),
-      answer_table(answer.table, 'The candidates side by side'),
+      board_figure(answer.board),
+      ...side_by_side(answer.table),
       el('div', {class: 'remarks'}, alarms(answer.alarms.map(without_options))),
       el('div', {class: 'advice'}, paper_part('The decision paper', page)),
     );

@@ -177,7 +177,8 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   }
 
   auto& [mode, scope, pools, components, effect, up_time, duration, rate_per_year, duration_factor, escalation, repair, extra_delay, loss,
-         most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes, is_duration_assumed] = modes[0];
+         most_unavailable, within, recorded, source, evidence, rollout, replacement, deletes, is_duration_assumed, fault_kind] = modes[0];
+  fields.by(fault_kind, [](auto& own) { own = failure::FaultKind::systemic; });
   fields.by(rollout, [](auto& steps) { steps.emplace(); });
   fields.by(replacement, [](auto& steps) { steps.emplace(); });
   static_cast<void>(components);  // Of what runs beside the brokers.

@@ -1,5 +1,5 @@
 'use strict';
-// The page of a batch: what is wrong, a row for each scenario, and each scorecard in words. It ranks nothing.
+// The page of a batch: the board, what is wrong, a row for each scenario, and each scorecard in words. It ranks nothing.
 const path_column = {title: 'Scenario', key: 'path'};
 
 // The columns of one half of the scorecard. A loss that no scenario has in its model is left out.
@@ -29,11 +29,13 @@ function scorecard_of({path, command, scores}) {
 const answered = data.scenarios.filter(row => row.scores.length > 0),
   finding_columns = [path_column, {title: 'Finding', key: 'label', bad: () => true}, {title: 'Details', key: 'words'}];
 document.title = data.title;
-document.getElementById('answer').append(el('h1', {class: 'long'}, data.title), el('p', null, `Calculated by nines ${data.version}: ${data.command}`));
+document
+  .getElementById('answer')
+  .append(el('h1', {class: 'long'}, data.title), el('p', null, `Calculated by nines ${data.version}: ${data.command}`), board_figure(data.board));
 document.getElementById('sections').append(
   ...[
-    table_section('figures', 'The figures of each scenario', score_columns(false), data.scenarios, ...data.notes),
     table_section('findings', 'Errors, missed expectations and alarms', finding_columns, data.findings),
+    table_section('figures', 'The figures of each scenario', score_columns(false), data.scenarios, ...data.table_notes, ...data.notes),
     table_section('losses', 'What each failure does', score_columns(true), answered, 'The share of the requests that fail, and for how long.'),
     answered.length > 0 && wide_section('details', 'Details', el('h2', null, 'Each scorecard, with its ranges'), ...answered.map(scorecard_of)),
     table_section('skipped', 'Skipped files of other kinds', [{title: 'File', key: 'path'}], data.skipped.map(path => ({path}))),

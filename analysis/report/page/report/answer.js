@@ -32,6 +32,9 @@ const said_as = [
   [/\bdemand_met\b/g, 'time with the load met'],
   [/\bcost\.month\b/g, 'monthly cost'],
   [/\bfailover\.p99\b/g, 'p99 failover time'],
+  [/\blatency\.p99\b/g, 'p99 latency'],
+  [/\bthroughput\.healthy\b/g, 'throughput'],
+  [/\br[tp]o(?= [<>])/g, name => name.toUpperCase()],
   [/>=/g, 'at least'],
   [/<=/g, 'at most'],
 ];
@@ -64,7 +67,7 @@ function shown_lines(list) {
       'li',
       {class: mark || null},
       el('b', null, verdicts[figure] ?? tight(figure)),
-      el('span', null, figure in verdicts ? capital(expected(words)) : tight(words)),
+      el('span', null, figure in verdicts ? capital(expected(words)) : figure === 'Verdict' ? expected(words) : tight(words)),
     );
   return list.length > 0 && el('ul', {class: 'lines'}, list.map(line));
 }
@@ -129,11 +132,21 @@ function availability_title() {
   return prefixes.length === 1 ? `Availability ${figure}` : `Lowest availability ${figure} (${worst.slice(0, -1)})`;
 }
 
-// With one cluster, the budget shows what the line about the downtime says.
+// The tiles replace their lines. With one cluster, the budget shows what the line about the downtime says.
 function answer_body() {
   const {answer} = found,
-    drawing = Object.keys(found.availability).length === 1 && budget();
-  return [alarms(answer.alarms), drawing, lines(answer.lines.filter(line => !drawing || line.topic !== 'downtime')), losses_table(answer.losses), answer_table(answer.table)];
+    has_one_cluster = Object.keys(found.availability).length === 1,
+    drawing = has_one_cluster && budget(),
+    scores = key_scores(found.run.scorecard);
+  const is_drawn = line => (line.topic === 'downtime' ? drawing : scores.some(score => score.words === line.words));
+  return [
+    key_figures(scores, has_one_cluster ? value_of('downtime.minutes_per_year') : null),
+    alarms(answer.alarms),
+    drawing,
+    lines(answer.lines.filter(line => !is_drawn(line))),
+    losses_table(answer.losses),
+    answer_table(answer.table),
+  ];
 }
 
 function scenario_header() {
@@ -150,7 +163,7 @@ function scenario_header() {
 // The answer of one of several designs.
 function answer_section() {
   const row = designs.rows[designs.detailed],
-    name = !row ? found.name : row === chosen_row ? `${chosen_word()} design` : 'One design in detail';
+    name = !row ? found.name : row === chosen_row ? (chosen_word().includes(' ') ? chosen_word() : `${chosen_word()} design`) : 'One design in detail';
   return section(
     'answer-of-one',
     'Details',

@@ -1,6 +1,6 @@
 'use strict';
 // The section of the designs: the controls, the chart and the table.
-const first_screen = 890; // Pixels. The chart ends so far below the top of the header if its panels can shrink enough.
+const chart_room = 640; // Pixels. With its key and its menus, the chart fits on the screen of a laptop if its panels can shrink enough.
 const paper_width = 860; // Pixels. Scaled to the width of A4, the text of the chart has about 8 points.
 
 const tick_box = (label, is_on, choose) =>
@@ -89,12 +89,15 @@ function designs_tables(scene) {
         ? [column(one), range('Range', 'rare', 'frequent'), has(row => row.replications > 0) && range('Simulation noise', 'low', 'high')]
         : [column(one)],
     ),
-    has(row => row.alarms.length > 0) && {title: 'Alarms', show: row => row.alarms.join(' '), value: row => row.alarms.length},
   ];
   const losses = in_even_parts(differing.filter(is_about_losses).map(score_column), 6),
-    table_of = (columns, label) => table([...names, ...columns].filter(Boolean), in_table_order(scene), {label, sortable: true, chosen: is_ringed, first: 12});
+    table_of = (columns, label, shown = in_table_order(scene)) =>
+      table([...names, ...columns].filter(Boolean), shown, {label, sortable: true, chosen: is_ringed, first: 12}),
+    alarmed = in_table_order(scene).filter(row => row.alarms.length > 0),
+    alarm_column = {title: 'Alarms', show: row => row.alarms.join(' '), value: row => row.alarms.length};
   return [
     el('div', {class: 'scores'}, table_of(figures, 'Table of the designs')),
+    alarmed.length > 0 && el('div', {class: 'design-alarms'}, table_of([alarm_column], 'Alarms of the designs', alarmed)),
     losses.length > 0 &&
       el('div', {class: 'design-losses'}, losses_heading('h2'), losses.map((part, i) => table_of(part, `What each failure does to the designs, part ${i + 1}`))),
     shared.length > 0 &&
@@ -146,9 +149,7 @@ function designs_section() {
     filters = filter_menus(view, update),
     zoom = tick_box('Whole range of costs', false, is_on => update(() => (view.whole_range = is_on)));
   function draw(width = chart.clientWidth) {
-    const top = chart.getBoundingClientRect().top - document.getElementById('answer').getBoundingClientRect().top,
-      room = designs.kind === 'comparison' ? Infinity : first_screen - top;
-    if (width > 0) chart.replaceChildren(figure(scene, {width, room, paint: name => `var(--${name})`, on_point: pointing(scene, card)}));
+    if (width > 0) chart.replaceChildren(figure(scene, {width, room: chart_room, paint: name => `var(--${name})`, on_point: pointing(scene, card)}));
   }
   function update(change) {
     change();

@@ -1,6 +1,8 @@
 'use strict';
 // The chart of designs as one SVG: its panels, the meaning of its marks, and the names behind its letters.
 
+const key_step = 21; // Pixels between two lines of the key.
+
 // One large panel and two small ones next to it. On a narrow screen they stand below each other.
 function panel_boxes(count, width, top, height) {
   const gap = 36;
@@ -28,7 +30,9 @@ function panel_boxes(count, width, top, height) {
 // The marks that occur in the chart, each with a function that draws it.
 function legend_entries(scene, paint) {
   const has = test => scene.plotted.some(test),
-    tone = scene.series.length > 1 ? 'soft' : null,
+    colours = scene.series.length === 0 ? coloured_axis() : null,
+    tone = scene.series.length > 1 || colours ? 'soft' : null,
+    standings = [...new Set(scene.plotted.map(standing_of).filter(Boolean))],
     usual = has(row => row.verdict === 'passed') || !has(row => row.verdict !== 'none') ? 'passed' : scene.plotted[0]?.verdict;
   const flaws = [
     has(row => row.verdict === 'failed') && `misses ${designs.kind === 'advice' ? 'a requirement' : 'an expectation'}`,
@@ -36,9 +40,14 @@ function legend_entries(scene, paint) {
   ].filter(Boolean);
   const mark = (text, verdict, shortlist) => ({text, draw: (x, y) => mark_shape(x, y, {verdict, shortlist}, paint, tone)});
   const stroke = (x, y) => svg('path', {d: `M${x - 8},${y - 4}h7v8h8`, fill: 'none', stroke: paint('works'), 'stroke-width': 1.5, opacity: 0.55});
+  const swatch = (label, i) => ({
+    text: fitted(`${colours.title} ${label}`, 240),
+    draw: (x, y) => svg('rect', {x: x - 5, y: y - 5, width: 10, height: 10, fill: paint(`series-${i + 1}`)}),
+  });
   return [
+    ...(colours?.labels.map(swatch) ?? []),
     has(is_ringed) && {
-      text: has(row => row.best) ? 'Best that meets every expectation' : chosen_word(),
+      text: has(row => row.best) ? 'Best that meets every expectation' : standings.length > 1 ? 'Named above' : standings[0],
       draw: (x, y) => ring(x, y, paint, 6.5),
     },
     has(row => row.shortlist) && mark('On the shortlist', usual, true),
@@ -70,40 +79,47 @@ function figure_notes(scene) {
   ].filter(Boolean);
 }
 
-// Everything below the panels, from y = 0 on.
-function figure_key(scene, width, paint) {
-  const nodes = [],
-    step = 21;
+// Puts pieces into lines, from y = 0 on. Each has its width, and a function that draws it at a place.
+function flowed(pieces, width, gap) {
   let x = 0,
     y = 14;
-  function flow(room, draw) {
-    if (x > 0 && x + room > width) [x, y] = [0, y + step];
-    nodes.push(draw());
-    x += room;
-  }
-  for (const {text, draw} of legend_entries(scene, paint)) {
-    flow(22 + text_width(text), () => [draw(x + 8, y - 4.5), chart_text(x + 22, y, text, {fill: paint('soft')})]);
-    x += 22;
-  }
+  const nodes = pieces.flatMap(({room, draw}) => {
+    if (x > 0 && x + room > width) [x, y] = [0, y + key_step];
+    x += room + gap;
+    return draw(x - room - gap, y);
+  });
+  return {nodes, height: pieces.length > 0 ? y + 8 : 0};
+}
+
+// The meaning of the marks. It stands above the panels, where a reader sees it first.
+const figure_legend = (scene, width, paint) =>
+  flowed(
+    legend_entries(scene, paint).map(({text, draw}) => ({
+      room: 22 + text_width(text),
+      draw: (x, y) => [draw(x + 8, y - 4.5), chart_text(x + 22, y, text, {fill: paint('soft')})],
+    })),
+    width,
+    18,
+  );
+
+// Everything below the panels, from y = 0 on.
+function figure_key(scene, width, paint) {
+  const nodes = [];
   const widest = Math.max(0, ...scene.named.map(group => text_width(group.name))) + 44,
     columns = Math.max(width < 620 ? 1 : 2, Math.min(4, Math.floor(width / widest))),
     lines = Math.ceil(scene.named.length / columns);
   scene.named.forEach((group, i) => {
     const left = (Math.floor(i / lines) * width) / columns,
-      base = y + 8 + step * (1 + (i % lines));
+      base = key_step * (1 + (i % lines)) - 7;
     nodes.push(
       chart_text(left + 8, base, group.letter, {fill: paint(group.tone ?? 'ink'), 'font-weight': 600, 'text-anchor': 'middle'}),
       chart_text(left + 22, base, fitted(group.name, width / columns - 30), {class: 'name', fill: paint('ink')}),
     );
   });
-  if (lines > 0) y += 8 + step * lines;
-  const notes = figure_notes(scene);
-  if (notes.length > 0) [x, y] = [0, y + step + 6];
-  for (const text of notes.flatMap(note => wrapped_lines(note, width))) {
-    flow(text_width(text), () => chart_text(x, y, text, {class: 'note', fill: paint('soft')}));
-    x += 8;
-  }
-  return {nodes: nodes.flat(), height: y + 8};
+  const top = key_step * lines + 4,
+    note = text => ({room: text_width(text), draw: (x, y) => chart_text(x, top + y, text, {class: 'note', fill: paint('soft')})}),
+    notes = flowed(figure_notes(scene).flatMap(text => wrapped_lines(text, width)).map(note), width, 8);
+  return {nodes: [...nodes, ...notes.nodes], height: top + notes.height};
 }
 
 function wrapped_lines(text, width) {
@@ -117,12 +133,15 @@ function wrapped_lines(text, width) {
 // `room` is the height that the figure should not exceed. The panels shrink to meet it, but stay readable. The key lists `named`.
 function figure(scene, {width, room = Infinity, paint, on_point, named = scene.named}) {
   const key = figure_key({...scene, named}, width, paint),
-    boxes = panel_boxes(scene.view.panels.length, width, 0, Math.max(320, Math.min(490, room - key.height - 8)));
+    legend = figure_legend(scene, width, paint),
+    top = legend.height + 6,
+    boxes = panel_boxes(scene.view.panels.length, width, top, Math.max(320, Math.min(490, room - top - key.height - 8)));
   const bottom = Math.max(...boxes.map(box => box.y + box.height)) + 8,
     height = Math.ceil(bottom + key.height);
   return svg(
     'svg',
     {viewBox: `0 0 ${width} ${height}`, width, height, 'font-family': chart_font, 'font-size': chart_size},
+    svg('g', {class: 'key'}, legend.nodes),
     scene.view.panels.map((up, i) => panel(scene, up, boxes[i], paint, on_point)),
     svg('g', {class: 'key', transform: `translate(0 ${bottom})`}, key.nodes),
   );

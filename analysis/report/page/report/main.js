@@ -51,7 +51,7 @@ function choices() {
 
 const page_name = designs?.name ?? found.name,
   header = document.getElementById('answer');
-header.classList.toggle('brief', designs !== null && designs.kind !== 'comparison');
+header.classList.toggle('brief', designs !== null);
 header.append(
   el('nav', {'aria-label': 'Sections'}, el('b', null, shortened(paper ? 'Details' : page_name, 60)), el('span', {id: 'links'})),
   ...(designs ? designs_header() : scenario_header()).filter(Boolean),

@@ -33,9 +33,14 @@ function mark_shape(x, y, {verdict: judged, shortlist, works = true}, paint, ton
 }
 const ring = (x, y, paint, radius = 9.5) =>
   svg('circle', {cx: x.toFixed(1), cy: y.toFixed(1), r: radius, fill: 'none', stroke: paint('ink'), 'stroke-width': 2});
-const is_ringed = row => row === chosen_row || row.best;
+const is_ringed = row => row === chosen_row || row.best || Boolean(board_row_of(row)?.standing);
 const is_recommended = () => ['passed', 'none'].includes(chosen_row.verdict) && (chosen_row.works || designs.kind === 'advice');
-const chosen_word = () => designs.chosen_word ?? (is_recommended() ? 'Recommended' : 'Closest');
+function chosen_word() {
+  const board = designs.answer?.board,
+    first = board?.rows.find(row => row.standing && board.headline.startsWith(row.standing));
+  return designs.chosen_word ?? first?.standing ?? (is_recommended() ? 'Recommended' : 'Closest');
+}
+const standing_of = row => (row === chosen_row ? chosen_word() : !row.best && board_row_of(row)?.standing);
 
 const title_with_unit = (variable, scale) => [scale.unit, scale.is_log && 'log scale', scale.is_cut && 'not from 0'].filter(Boolean).join(', ');
 
@@ -205,7 +210,7 @@ function touching_designs(scene, frame) {
   return sets.sort((a, b) => b.includes(chosen_row) - a.includes(chosen_row));
 }
 
-// Letters for the named designs and lines. The main panel also says in words which design is chosen, and names the steps where there is room.
+// Letters for the named designs and lines. The main panel also says in words which designs the headline names, and names the steps where there is room.
 function panel_labels(scene, frame, placer, paint, is_main) {
   const nodes = [];
   // `most` is the highest penalty of a place that is still good enough.
@@ -241,15 +246,15 @@ function panel_labels(scene, frame, placer, paint, is_main) {
     return nodes;
   }
   let waiting = scene.named;
-  if (is_main && shown.has(chosen_row)) {
-    const own = has_lines ? null : scene.group_of.get(chosen_row),
-      head = own ? `${own.letter}: ${chosen_word()}` : chosen_word(),
-      below = name_of(chosen_row);
-    const has_name = text_width(below) <= room && (label(chosen_row, head, {below, most: 2}) || label(chosen_row, head, {after: below, most: 2}));
-    if (has_name || label(chosen_row, head)) waiting = waiting.filter(group => group !== own);
+  for (const row of is_main ? frame.rows.filter(standing_of) : []) {
+    const own = has_lines ? null : scene.group_of.get(row),
+      head = own ? `${own.letter}: ${standing_of(row)}` : standing_of(row),
+      below = own?.name ?? name_of(row);
+    const has_name = text_width(below) <= room && (label(row, head, {below, most: 5}) || label(row, head, {after: below, most: 5}));
+    if (has_name || label(row, head)) waiting = waiting.filter(group => group !== own);
   }
   const deserves_name = group =>
-    is_main && (has_lines || designs.kind === 'comparison' || (steps.length <= 5 && steps.includes(group.rows[0]))) && text_width(group.name) <= room;
+    is_main && (has_lines || board_row_of(group.rows[0]) || (steps.length <= 5 && steps.includes(group.rows[0]))) && text_width(group.name) <= room;
   for (const group of [...waiting.filter(deserves_name), ...waiting.filter(one => !deserves_name(one))]) {
     const row = group.rows.findLast(one => shown.has(one)),
       tone = group.tone ?? 'ink';
@@ -274,11 +279,12 @@ function panel(scene, up, box, paint, on_point) {
     ];
   const placer = label_placer({...area, top: area.top - 8}, [...marks, ...[...paths, ...dashes].flatMap(marks_along)]),
     limits = panel_limits(frame, placer, paint, is_main);
+  const colours = scene.series.length === 0 ? coloured_axis() : null;
   const points = rows.map((row, i) => {
     const {x, y} = marks[i],
-      tone = scene.series.length > 1 ? (scene.group_of.get(row)?.tone ?? 'other') : null,
+      tone = scene.series.length > 1 ? (scene.group_of.get(row)?.tone ?? 'other') : colours && `series-${row.at[colours.column] + 1}`,
       radius = is_crowded && weight(row) < 2 ? (row.shortlist ? 4 : 2.6) : undefined;
-    const opacity = is_crowded && weight(row) < 2 && row.verdict === 'failed' ? (row.shortlist ? 0.7 : 0.4) : null;
+    const opacity = !row.works || (is_crowded && weight(row) < 2 && row.verdict === 'failed') ? 0.4 : null;
     return svg(
       'g',
       {class: 'point' + (is_ringed(row) ? ' chosen' : ''), opacity, ...on_point?.(row, is_main)},

@@ -138,7 +138,7 @@ function print_with_details() {
 
 // `program` names the version that calculated the figures.
 function paper_section(program) {
-  const differences = paper.differences?.length > 0 ? paper.differences : paper.figures.slice(0, 8); // Earlier releases stored none.
+  const differences = paper.differences?.length > 0 ? paper.differences : paper.figures.slice(0, 8); // For a paper without a board.
   const first = paper_sheet(
     1,
     program,
@@ -146,12 +146,15 @@ function paper_section(program) {
     el('p', {class: 'title'}, paper.title && el('b', null, shortened(paper.title, 160)), el('span', null, paper_words(paper.subject, 200))),
     el('h1', null, shortened(paper.headline, 120)),
     el('p', {class: 'lead'}, paper_words(paper.sentences.join(' '), 800)),
+    paper.board && board_figure(paper.board),
+    paper_alarms(),
     paper.picture.zones.length > 0 ? el('div', {class: 'layout'}, places_picture(paper.picture)) : el('p', null, 'Its result does not contain the scenario.'),
     paper.answers?.length > 0 && el('div', {class: 'answers'}, paper_facts(paper.answers)),
-    paper_alarms(),
     paper.requirements.length > 0 && el('div', {class: 'required'}, el('h2', null, 'Requirements'), paper_requirements()),
-    el('h2', null, paper.options.length > 1 ? 'Where the options differ' : 'The design'),
-    options_table({name: 'differences', label: 'Main differences of the options', figures: differences, losses: []}),
+    !paper.board && [
+      el('h2', null, paper.options.length > 1 ? 'Where the options differ' : 'The design'),
+      options_table({name: 'differences', label: 'Main differences of the options', figures: differences, losses: []}),
+    ],
     paper.ways_out?.length > 0 && [el('h2', null, 'Ways out'), paper_facts(paper.ways_out.slice(0, 4))],
     el('p', {class: 'signature'}, el('span', null, 'Approved by'), el('span', null, 'Date and signature')),
   );

@@ -49,7 +49,8 @@ function pointing(scene, card) {
       all = holder.getBoundingClientRect(),
       left = at.right - all.left + 10;
     card.style.left = Math.max(0, left + card.offsetWidth <= all.width ? left : at.left - all.left - card.offsetWidth - 10) + 'px';
-    card.style.top = at.bottom - all.top + 6 + 'px';
+    const fits_below = at.bottom + 6 + card.offsetHeight <= innerHeight;
+    card.style.top = (fits_below ? at.bottom + 6 : Math.max(0, at.top - 6 - card.offsetHeight)) - all.top + 'px';
   }
   function step(event, row) {
     if (event.key === 'Escape') return hide();

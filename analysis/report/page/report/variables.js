@@ -10,7 +10,11 @@ const metric_titles = {
   'uptime.promise': 'SLA that can be promised',
   nines: 'Nines',
   'downtime.minutes_per_year': 'Downtime',
-  'quorum_loss.cluster.per_year': 'Quorum losses',
+  'downtime.infrastructure': 'Downtime from infrastructure',
+  'downtime.systemic': 'Downtime from errors and bugs',
+  'quorum_loss.cluster.per_year': 'All quorum losses',
+  'quorum_loss.infrastructure': 'Infrastructure quorum losses',
+  'quorum_loss.systemic': 'Quorum losses from errors and bugs',
   'quorum_loss.cluster.mean': 'Length of a quorum loss',
   'failover.per_year': 'Failovers',
   'failover.mean': 'Failover time, mean',
@@ -35,6 +39,9 @@ const metric_titles = {
   'cost.total_year': 'Total a year',
 };
 
+// "RTO, zone loss, p95" for rto.zone-loss.p95.
+const name_in_words = name => capital(name.replace(/^(r[tp]o|sla)\b/, word => word.toUpperCase()).replaceAll('.', ', ').replace(/[-_]/g, ' '));
+
 // How a quantity is written: the unit of a column, a number in that column, and a number with its unit.
 function notation_of({quantity, unit}) {
   const with_unit = (words, cell) => ({unit: words, cell, said: value => `${cell(value)}\u00a0${words}`}),
@@ -54,7 +61,7 @@ function metric_variable(metric, column) {
   const common = metric.cluster ? metric.name.slice(metric.cluster.length + 1) : metric.name,
     twin = common.replace('throughput.', 'throughput_bytes.'),
     counts_batches = twin !== common && designs.metrics.some(one => one.name === twin),
-    title = (metric_titles[common.replace('throughput_bytes.', 'throughput.')] ?? common) + (counts_batches ? ', in appends' : '');
+    title = (metric_titles[common.replace('throughput_bytes.', 'throughput.')] ?? name_in_words(common)) + (counts_batches ? ', in appends' : '');
   const figure = row => {
     const [value = null, low = null, high = null, rare = null, frequent = null] = [row.figures[column]].flat();
     return {value, low, high, rare, frequent};
@@ -129,6 +136,16 @@ function use_designs(all) {
   chosen_row = designs?.rows[designs.chosen] ?? null;
 }
 use_designs(data.designs ?? null);
+
+// The row of the board for a design of the chart. The alternatives of an advice are not among these.
+const board_row_of = row =>
+  designs.answer?.board?.rows.find(one => (designs.kind === 'comparison' ? one.name === own_axes[0].text(row) : one.point === row.point));
+
+// The axis with the largest effect, if there are enough colours for its values.
+function coloured_axis() {
+  const axis = own_axes[designs.kind === 'sweep' ? designs.answer?.board?.main_axis : null];
+  return axis && !axis.condition && axis.labels.length > 1 && axis.labels.length <= 6 ? axis : null;
+}
 
 const varies = variable => new Set(designs.rows.map(variable.cell).filter(cell => cell !== '–')).size > 1;
 

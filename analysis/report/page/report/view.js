@@ -11,11 +11,22 @@ function usual_across() {
   return changing.find(axis => axis.has_numbers) ?? changing[0] ?? own_axes[0] ?? all_metrics[0];
 }
 
+// A design that cannot work without one of its nodes must not lie above the load.
+function deciding_capacity() {
+  const [healthy, node_lost] = ['throughput.healthy', 'throughput.node_lost'].map(metric_called);
+  function misleads(row) {
+    const load = designs.limits[row.limits].find(limit => limit.kind === 'load')?.value;
+    return !row.works && healthy.of(row) >= load && (node_lost.of(row) ?? load) < load;
+  }
+  return healthy && node_lost && designs.rows.some(misleads) ? 'node_lost' : 'healthy';
+}
+
 // Downtime, quorum losses and throughput. One that the axes do not change gives way to one that they do, such as the failover time for timers.
 function usual_panels() {
   const called = names => names.map(metric_called).filter(Boolean),
-    throughput = designs.rows.every(command_bytes_of) ? 'throughput_bytes.healthy' : 'throughput.healthy',
-    panels = called(['downtime.minutes_per_year', 'quorum_loss.cluster.per_year', throughput]),
+    throughput = (designs.rows.every(command_bytes_of) ? 'throughput_bytes.' : 'throughput.') + deciding_capacity(),
+    [quorum] = called(['quorum_loss.infrastructure', 'quorum_loss.cluster.per_year']).filter(one => designs.rows.some(row => one.of(row) !== null)),
+    panels = called(['downtime.minutes_per_year', quorum?.name, throughput]),
     traded = called(designs.traded_metrics).filter(varies);
   return [...panels.map((one, i) => (i === 0 || varies(one) ? one : (traded.shift() ?? one))), ...traded].slice(0, 3);
 }
@@ -71,14 +82,16 @@ function steps_of(rows, across, up) {
   return steps;
 }
 
+const short_name_of = row => (conditions.length === 0 && board_row_of(row)?.label) || name_of(row, own_axes.filter(axis => !conditions.includes(axis)));
+
 // At most `count` elements, evenly spread.
 const spread = (list, count) =>
   list.length <= count ? list : Array.from({length: Math.max(0, count)}, (_, i) => list[Math.floor(((i + 0.5) * list.length) / count)]);
 
-// The designs that get a letter: the chosen one, the steps of each panel, then the rest of the shortlist. If all are ruled out, the frontier.
+// The designs that get a letter: the chosen one, the steps of each panel, then the rest of the shortlist. If all are ruled out, the rows of the board.
 function lettered_designs(view, rows, most) {
   const plotted = rows.filter(row => view.across.of(row) !== null),
-    picked = new Set(plotted.filter(row => row === chosen_row || row.best).slice(0, most));
+    picked = new Set(plotted.filter(is_ringed).slice(0, most));
   const add = (list, limit) =>
     spread(
       list.filter(row => !picked.has(row)),
@@ -87,13 +100,10 @@ function lettered_designs(view, rows, most) {
   const in_order = list => [...list].sort((a, b) => view.across.of(a) - view.across.of(b));
   for (const up of view.panels) add(steps_of(plotted, view.across, up), Math.ceil(most / 3));
   add(in_order(plotted.filter(row => row.shortlist)), most);
-  add(in_order(plotted.filter(row => (row.frontier && designs.counts.shortlist === 0) || designs.kind === 'comparison')), most);
+  add(in_order(plotted.filter(row => (board_row_of(row) && designs.counts.shortlist === 0) || designs.kind === 'comparison')), most);
   return in_order(picked).map(row => ({
     rows: [row],
-    name: name_of(
-      row,
-      own_axes.filter(axis => !conditions.includes(axis)),
-    ),
+    name: short_name_of(row),
   }));
 }
 

@@ -1,0 +1,266 @@
+// What one design gains and loses against another, and the steps between the rows of a board.
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/report/board/parts.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+
+namespace nines::analysis::board {
+namespace {
+
+struct Change {
+  bool is_gain = false;
+  double weight = 0;   // The logarithm of the ratio of two figures. What is survived weighs more than any.
+  std::string phrase;  // For a list: "31 min less downtime".
+  std::string clause;  // After "It": "saves 31 min of downtime a year".
+};
+
+constexpr double weight_of_survival = 100, weight_of_data = 50, weight_of_tolerance = 0.1;
+
+double log_ratio(double one, double other) {
+  constexpr double most = 10;
+  return std::min(one, other) <= 0 ? most : std::min(most, std::fabs(std::log(one / other)));
+}
+
+// Both values, if their intervals do not overlap and their difference matters.
+std::optional<std::pair<double, double>> told_apart(const Design& from, const Design& to,
+                                                    const std::string& name, Margin margin) {
+  const Metric *was = from.find(name), *is = to.find(name);
+  if (was == nullptr || is == nullptr || !was->value || !is->value) return std::nullopt;
+  const auto [less, more] = *was->value < *is->value ? std::pair(was, is) : std::pair(is, was);
+  // A figure with only an upper limit may be as low as 0.
+  const double least = more->low.value_or(more->high ? 0 : more->value.value());
+  if (less->high.value_or(less->value.value()) >= least) return std::nullopt;
+  if (!margin.is_exceeded(*was->value, *is->value)) return std::nullopt;
+  return std::pair(*was->value, *is->value);
+}
+
+std::optional<std::pair<double, double>> downtimes_apart(const Design& from, const Design& to) {
+  return told_apart(from, to, named::downtime, {0.05, 1});
+}
+
+class Changes {
+ public:
+  Changes(const Design& from, const Design& to, std::span<const std::string> varied) : from_(from), to_(to) {
+    for (const LossKind kind : marked_failures) add_survival(kind);
+    add_lost_data(LossKind::region_destroyed, "if a " + place_called(LossKind::region, to) + " is destroyed");
+    add_lost_data(LossKind::zone_destroyed, "if a " + place_called(LossKind::zone, to) + " is destroyed");
+    add_lost_data(LossKind::deletion, "after a deletion");
+    add_tolerance();
+    add_downtime();
+    add_quorum_loss();
+    add_throughput();
+    add_time(named::latency_p99, {"p99 latency", "has a p99 latency of"}, {0.2, 0.002});
+    if (std::ranges::count(varied, named::failover_p99) > 0)
+      add_time(named::failover_p99, {"p99 failover time", "fails over within"}, {0.1, 0});
+    if (std::ranges::count(varied, named::rto) > 0)
+      add_time(named::rto, {"RTO", "recovers from a disaster in"}, {0.2, 0});
+    std::ranges::stable_sort(all_, std::greater(), &Change::weight);
+  }
+
+  // The largest gain or loss. If that is about what is survived, the largest of a figure follows.
+  std::vector<Change> gains() const {
+    return first_of([](const Change& one) { return one.is_gain; });
+  }
+  std::vector<Change> losses() const {
+    return first_of([](const Change& one) { return !one.is_gain; });
+  }
+
+ private:
+  template <class Is>
+  std::vector<Change> first_of(const Is& is_wanted) const {
+    std::vector<Change> found;
+    for (const Change& one : all_)
+      if (is_wanted(one) &&
+          (found.empty() || (found.back().weight >= weight_of_data && one.weight < weight_of_data)))
+        found.push_back(one);
+    return found;
+  }
+
+  // 2 if it survives, 1 if it recovers, and 0 if it stays down.
+  static int resilience(const LossOutcome& loss) {
+    return survives(loss) ? 2 : mark_of(loss) == FailureMark::down ? 0 : 1;
+  }
+
+  void add_survival(LossKind kind) {
+    const std::optional<LossOutcome>&was = from_.loss(kind), &is = to_.loss(kind);
+    if (!was || !is || resilience(*was) == resilience(*is)) return;
+    const bool is_gain = resilience(*is) > resilience(*was);
+    const char* verb = !is_gain        ? "does not survive a "
+                       : survives(*is) ? "survives a "
+                                       : "recovers from a lost ";
+    const std::string words = verb + place_called(kind, to_);
+    // A gain counts more for a larger place, and a loss for a smaller one, which fails more often.
+    all_.push_back(
+        {is_gain, weight_of_survival + (is_gain ? 1 : -1) * static_cast<double>(kind), words, words});
+  }
+
+  void add_lost_data(LossKind kind, const std::string& when) {
+    const std::optional<LossOutcome>&was = from_.loss(kind), &is = to_.loss(kind);
+    if (!was || !is || !lost_data_matters.is_exceeded(was->lost_s, is->lost_s)) return;
+    const bool is_gain = is->lost_s < was->lost_s;
+    const std::string words = is->lost_s <= 0 ? "keeps its data " + when
+                              : std::isinf(is->lost_s)
+                                  ? "can lose all data " + when
+                                  : fmt::format("loses {} {} of data {}", is_gain ? "at most" : "up to",
+                                                time_said(is->lost_s), when);
+    all_.push_back({is_gain, weight_of_data, words, words});
+  }
+
+  void add_tolerance() {
+    const auto was = from_.value(named::tolerated), is = to_.value(named::tolerated);
+    if (!was || !is || *was == *is) return;
+    const std::string words = fmt::format("tolerates {} failed {}{} instead of {}", said(*is),
+                                          to_.words.broker, *is == 1 ? "" : "s", said(*was));
+    all_.push_back({*is > *was, weight_of_tolerance, words, words});
+  }
+
+  void add_downtime() {
+    const auto minutes = downtimes_apart(from_, to_);
+    if (!minutes) return;
+    const auto [was, is] = *minutes;
+    const std::string by = said(std::fabs(as_printed(is) - as_printed(was))) + " min";
+    if (is < was)
+      all_.push_back(
+          {true, log_ratio(was, is), by + " less downtime", "saves " + by + " of downtime a year"});
+    else
+      all_.push_back({false, log_ratio(was, is), by + " more downtime", "is down " + by + " more a year"});
+  }
+
+  // The downtime includes them, so they weigh half.
+  void add_quorum_loss() {
+    const auto rates = told_apart(from_, to_, named::quorum_infrastructure, {0.1, 0});
+    if (!rates || rates->first <= 0 || rates->second <= 0) return;
+    const auto [was, is] = *rates;
+    std::string before = interval_said(was);
+    const std::string now = interval_said(is), unit = now.substr(now.rfind(' '));
+    if (before == now) return;
+    if (before.ends_with(unit) && is > 1e-6) before.resize(before.size() - unit.size());
+    all_.push_back({is < was, log_ratio(was, is) / 2,
+                    fmt::format("quorum loss once in {}, not {}", now, before),
+                    fmt::format("loses its quorum once in {} instead of {}", now, before)});
+  }
+
+  void add_throughput() {
+    const auto was = from_.value(named::throughput_healthy), is = to_.value(named::throughput_healthy);
+    if (!was || !is || *was <= 0 || !Margin{0.05, 0}.is_exceeded(*was, *is)) return;
+    const std::string by =
+        fmt::format("{:.0f} % {}", 100 * std::fabs(*is / *was - 1), *is > *was ? "more" : "less");
+    all_.push_back({*is > *was, log_ratio(*was, *is), by + " throughput", "sustains " + by + " load"});
+  }
+
+  struct Wording {
+    const char *noun, *verb;
+  };
+  void add_time(const char* metric, Wording words, Margin margin) {
+    const auto was = from_.value(metric), is = to_.value(metric);
+    // The limits of a latency are those of one model, which errs alike for both designs.
+    const bool differs = std::string_view(metric) == named::latency_p99
+                             ? was && is && margin.is_exceeded(*was, *is)
+                             : told_apart(from_, to_, metric, margin).has_value();
+    if (!was || !is || !differs) return;
+    const std::string times = time_said(*is) + " instead of " + time_said(*was);
+    all_.push_back({*is < *was, log_ratio(*was, *is) / 2, fmt::format("{} {}", words.noun, times),
+                    fmt::format("{} {}", words.verb, times)});
+  }
+
+  const Design &from_, &to_;
+  std::vector<Change> all_;
+};
+
+std::vector<std::string> texts_of(const std::vector<Change>& changes, std::string Change::*text) {
+  std::vector<std::string> all(changes.size());
+  std::ranges::transform(changes, all.begin(), [&](const Change& one) { return one.*text; });
+  return all;
+}
+
+// In how many axes two designs differ. Designs without axes differ in the failures that they tolerate.
+std::size_t distance_between(const Design& one, const Design& other) {
+  if (one.keys.empty()) return one.value(named::tolerated) == other.value(named::tolerated) ? 0 : 1;
+  std::size_t count = 0;
+  for (std::size_t axis = 0; axis < one.keys.size(); ++axis)
+    if (one.keys[axis].value != other.keys[axis].value) ++count;
+  return count;
+}
+
+std::string base_said(const Design& base, const Design& design) {
+  std::vector<std::string> phrases;
+  for (std::size_t axis = 0; axis < base.keys.size(); ++axis)
+    if (base.keys[axis].value != design.keys[axis].value) phrases.push_back(base.keys[axis].phrase);
+  return phrases.size() < base.keys.size() ? "with " + listed(phrases) : base.label;
+}
+
+// The cheaper design that this one extends: the most similar one, and of those the best.
+const Design* base_of(const Design& design, const Shown& shown) {
+  const auto rank = [&](const Design* other) {
+    return std::tuple(other->is_ruled_out(), distance_between(design, *other),
+                      design.survives_zone() != other->survives_zone(),
+                      as_printed(other->value(named::downtime).value_or(HUGE_VAL)),
+                      -price_of(*other).value_or(0));
+  };
+  const Design* best = nullptr;
+  for (const Design* other : shown) {
+    const bool is_cheaper = price_of(*other) && price_of(*other) < price_of(design);
+    if (!is_cheaper || other->conditions != design.conditions) continue;
+    if (best == nullptr || rank(other) < rank(best)) best = other;
+  }
+  return best;
+}
+
+}  // namespace
+
+bool is_down_less(const Design& one, const Design& other) {
+  const auto minutes = downtimes_apart(one, other);
+  return minutes && minutes->first < minutes->second;
+}
+
+std::string held_back_said(const Design& from, const Design& to) {
+  constexpr Margin matters{0.05, 0};
+  const double was = from.value(named::throughput_healthy).value_or(0),
+               is = to.value(named::throughput_healthy).value_or(0);
+  const double before = from.brokers_per_s.value_or(was), after = to.brokers_per_s.value_or(0);
+  const bool is_held_back =
+      after > before && matters.is_exceeded(before, after) && !matters.is_exceeded(was, is);
+  return is_held_back ? " The assumed storage keeps the throughput from rising." : "";
+}
+
+bool gains_anything(const Design& from, const Design& to, std::span<const std::string> varied) {
+  return !Changes(from, to, varied).gains().empty();
+}
+
+std::string effect_said(const Design& from, const Design& to, std::span<const std::string> varied) {
+  const Changes changes(from, to, varied);
+  std::vector<std::string> all = texts_of(changes.gains(), &Change::phrase),
+                           losses = texts_of(changes.losses(), &Change::phrase);
+  if (!all.empty() && !losses.empty()) losses.front().insert(0, "but ");
+  all.insert(all.end(), losses.begin(), losses.end());
+  if (all.empty()) all.emplace_back("no measurable change");
+  const auto was = price_of(from), is = price_of(to);
+  if (was && is && *was != *is && currency_of(from) == currency_of(to))
+    all.insert(all.begin(),
+               money_said(std::fabs(*is - *was), currency_of(to)) + (*is > *was ? " more" : " less"));
+  return fmt::format("{}", fmt::join(all, ", "));
+}
+
+std::optional<Step> step_to(const Design& design, const Design* base, const Shown& shown,
+                            std::span<const std::string> varied) {
+  if (base == nullptr) base = base_of(design, shown);
+  if (base == nullptr) return std::nullopt;
+  const double cost = price_of(design).value_or(0) - price_of(*base).value_or(0);
+  if (cost <= 0) return std::nullopt;
+  const Changes changes(*base, design, varied);
+  const std::string gains = listed(texts_of(changes.gains(), &Change::clause));
+  const std::string losses = listed(texts_of(changes.losses(), &Change::clause));
+  const std::string effect = !gains.empty()    ? "It " + gains + (losses.empty() ? "" : ", but " + losses)
+                             : !losses.empty() ? "It has no measurable gain, and " + losses
+                                               : "It has no measurable gain";
+  return Step{base->label, base_said(*base, design), cost, money_said(cost, currency_of(design)),
+              effect + '.' + held_back_said(*base, design)};
+}
+
+}  // namespace nines::analysis::board

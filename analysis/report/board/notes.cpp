@@ -1,0 +1,187 @@
+// The notes below a board: what its columns and marks leave out.
+#include <algorithm>
+#include <cmath>
+#include <map>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "analysis/report/board/parts.hpp"
+#include "analysis/report/format.hpp"
+#include "analysis/report/words.hpp"
+#include "analysis/stats/known_metrics.hpp"
+
+namespace nines::analysis::board {
+namespace {
+
+// The phrases of the values on an axis that exactly these designs have. Empty if others have them too.
+std::vector<std::string> values_of_only(const Shown& some, const Shown& shown, std::size_t axis) {
+  std::vector<std::string> phrases;
+  for (const Design* design : some)
+    if (std::ranges::count(phrases, design->keys[axis].phrase) == 0)
+      phrases.push_back(design->keys[axis].phrase);
+  const auto has_one = [&](const Design* design) {
+    return std::ranges::count(phrases, design->keys[axis].phrase) > 0;
+  };
+  return std::ranges::count_if(shown, has_one) == std::ssize(some) ? phrases : std::vector<std::string>();
+}
+
+// " with 1 zone or 2 zones", " in 4 designs". Empty for all designs.
+std::string designs_called(const Shown& some, const Shown& shown) {
+  constexpr std::size_t most_names = 3;
+  if (some.size() == shown.size()) return {};
+  for (std::size_t axis = 0; axis < some.front()->keys.size(); ++axis)
+    if (const auto phrases = values_of_only(some, shown, axis);
+        !phrases.empty() && phrases.size() <= most_names)
+      return fmt::format(" with {}", fmt::join(phrases, " or "));
+  if (some.size() > (some.front()->keys.empty() ? most_names : 1))
+    return fmt::format(" in {} designs", some.size());
+  std::vector<std::string> labels(some.size());
+  std::ranges::transform(some, labels.begin(), &Design::label);
+  return fmt::format(" with {}", fmt::join(labels, " or "));
+}
+
+// "all data with 1 zone, and up to 1.1 s with 2 zones". Designs for which `of` returns nothing are left out.
+template <class Of>
+std::string by_design(const Shown& shown, const Of& of) {
+  std::vector<std::pair<std::string, Shown>> groups;
+  for (const Design* design : shown) {
+    std::string words = of(*design);
+    if (words.empty()) continue;
+    auto same = std::ranges::find(groups, words, &std::pair<std::string, Shown>::first);
+    if (same == groups.end()) same = groups.emplace(groups.end(), std::move(words), Shown{});
+    same->second.push_back(design);
+  }
+  std::string all;
+  for (const auto& [words, some] : groups)
+    all += fmt::format("{}{}{}",
+                       all.empty()                      ? ""
+                       : &some == &groups.back().second ? ", and "
+                                                        : ", ",
+                       words, designs_called(some, shown));
+  return all;
+}
+
+// The smallest and the largest value. Absent if no design has one.
+std::optional<std::pair<double, double>> span_of(const Shown& shown, const char* metric) {
+  std::optional<std::pair<double, double>> span;
+  for (const Design* design : shown)
+    if (const std::optional<double> value = design->value(metric))
+      span = span ? std::pair(std::min(span->first, *value), std::max(span->second, *value))
+                  : std::pair(*value, *value);
+  return span;
+}
+
+bool is_narrow(std::pair<double, double> span) {
+  return !Margin{0.15, 0}.is_exceeded(span.first, span.second);
+}
+
+std::string span_said(std::pair<double, double> span) {
+  if (said(span.first) == said(span.second)) return said(span.first);
+  return is_narrow(span) ? "about " + said((span.first + span.second) / 2)
+                         : said(span.first) + " to " + said(span.second);
+}
+
+std::string systemic_note(const Shown& shown, const Board& board) {
+  if (board.columns[quorum_column].metric == named::quorum_per_year)
+    return "The quorum losses include operator errors and bugs, which this result does not record apart.";
+  const auto minutes = span_of(shown, named::downtime_systemic),
+             losses = span_of(shown, named::quorum_systemic);
+  if (!minutes || !losses || minutes->second <= 0) return {};
+  const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
+  return fmt::format(
+      "{} errors and bugs cause {} min of this downtime. The table leaves out their {} quorum losses a year.",
+      is_assumed ? "At assumed rates, operator" : "Operator", span_said(*minutes), span_said(*losses));
+}
+
+std::string lost_data_note(const Shown& shown, LossKind outage, LossKind destruction) {
+  const std::string lost = by_design(shown, [&](const Design& design) -> std::string {
+    const LossOutcome loss = design.loss(destruction).value_or(LossOutcome{});
+    if (loss.lost_s <= design.loss(outage).value_or(LossOutcome{}).lost_s) return {};
+    return (std::isfinite(loss.lost_s)  ? lost_said(loss) + " of"
+            : loss.reason == "possibly" ? "possibly all"
+                                        : "all") +
+           " data";
+  });
+  return lost.empty() ? ""
+                      : fmt::format("A destroyed {} loses {}.", place_called(outage, *shown.front()), lost);
+}
+
+// Of the designs whose rate of data loss may be far higher than expected, the worst.
+std::string open_data_loss_note(const Shown& shown) {
+  const auto worst_rate = [](const Design* design) {
+    const Metric* lost = design->find(named::data_loss);
+    return lost != nullptr && lost->value && !lost->detail.empty() ? lost->high.value_or(0) : 0;
+  };
+  const double most = worst_rate(std::ranges::max(shown, {}, worst_rate));
+  if (most <= 0) return {};
+  Shown worst = shown;
+  std::erase_if(worst, [&](const Design* one) {
+    return worst_rate(one) <= 0 || frequency_said(worst_rate(one)) != frequency_said(most);
+  });
+  return fmt::format("Data are lost at worst {}{}.", frequency_said(most), designs_called(worst, shown));
+}
+
+std::string chance_note(const Shown& shown) {
+  const std::string chances = by_design(shown, [](const Design& design) -> std::string {
+    const double chance = design.value(named::survives_zone).value_or(1);
+    return chance > 0 && chance < 1 ? installations_said(*design.find(named::survives_zone)) : "";
+  });
+  return chances.empty() ? ""
+                         : fmt::format("Chance decides the layout over {}s, and {}.",
+                                       shown.front()->places.zone, chances);
+}
+
+std::string workers_note(const Shown& shown) {
+  double longest_s = 0;
+  for (const Design* design : shown)
+    if (const auto& loss = design->loss(LossKind::node); loss && loss->worker_wait_s > loss->seconds)
+      longest_s = std::max(longest_s, loss->worker_wait_s);
+  return longest_s > 0 ? "After a node fails, some job workers stall for up to " + time_said(longest_s) + '.'
+                       : "";
+}
+
+std::string storage_note(const Shown& shown) {
+  if (std::ranges::none_of(shown, [](const Design* design) { return design->brokers_per_s.has_value(); }))
+    return {};
+  return "A secondary storage of assumed size, which is not on the bill, limits the throughput. The brokers "
+         "alone sustain the figure in brackets.";
+}
+
+}  // namespace
+
+bool is_systemic_alike(const Shown& shown) {
+  const auto minutes = span_of(shown, named::downtime_systemic);
+  const auto is_apart = [&](const Design* design) {
+    const Metric* own = design->find(named::downtime_systemic);
+    if (own == nullptr || !own->low || !minutes) return false;
+    return std::ranges::any_of(shown, [&](const Design* other) {
+      const Metric* less = other->find(named::downtime_systemic);
+      return less != nullptr && less->high && *less->high < *own->low;
+    });
+  };
+  // Simulation noise alone is no reason for a column.
+  constexpr std::size_t most_compared = 100;
+  return !minutes || is_narrow(*minutes) ||
+         (shown.size() <= most_compared && std::ranges::none_of(shown, is_apart));
+}
+
+std::vector<std::string> notes_of(const Shown& all, const Board& board) {
+  Shown shown = all;
+  std::erase_if(shown, [](const Design* design) { return design->metrics.empty(); });
+  if (shown.empty()) return {};
+  const bool has_clusters = std::ranges::any_of(shown, &Design::has_clusters);
+  std::vector<std::string> notes{
+      systemic_note(shown, board),
+      storage_note(shown),
+      chance_note(shown),
+      lost_data_note(shown, LossKind::zone, LossKind::zone_destroyed),
+      lost_data_note(shown, LossKind::region, LossKind::region_destroyed),
+      open_data_loss_note(shown),
+      workers_note(shown),
+      has_clusters ? "With several clusters, each figure is that of the worst one." : ""};
+  std::erase(notes, "");
+  return notes;
+}
+
+}  // namespace nines::analysis::board

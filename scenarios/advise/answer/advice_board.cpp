@@ -1,0 +1,110 @@
+#include "scenarios/advise/answer/advice_board.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <cmath>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "analysis/report/format.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/locations.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/figures/board_design.hpp"
+
+namespace nines::scenarios {
+namespace {
+
+struct BoardOption {
+  std::string title;
+  const Candidate* candidate = nullptr;
+  analysis::DesignVerdict verdict{};
+  bool is_warned_of = false;
+};
+
+// The choice comes first. A design that can be had is of more use than one that is ruled out.
+std::vector<BoardOption> board_options(const Advice& advice) {
+  std::vector<BoardOption> all{{advice.alternatives.front().title, &advice.choice.value(), verdict_of_choice(advice)}};
+  const auto add = [&](BoardOption option) {
+    const auto is_same = [&](const BoardOption& other) {
+      const Candidate &one = *option.candidate, &known = *other.candidate;
+      return other.title == option.title || (advice.needs.platforms.empty() && one.design.site.zones() == known.design.site.zones() &&
+                                             one.figures.cost == known.figures.cost && one.down_minutes == known.down_minutes);
+    };
+    if (std::ranges::none_of(all, is_same)) all.push_back(std::move(option));
+  };
+  const auto add_sites = [&](const auto& is_wanted) {
+    for (const Alternative& one : std::span(advice.alternatives).subspan(1))
+      if (is_wanted(one)) add({one.title, &one.candidate, as_required(one.candidate.verdict), !one.objection.empty()});
+  };
+  const auto add_reasons = [&](const auto& is_wanted) {
+    for (const Reason& reason : advice.reasons)
+      if (reason.row && reason.row->design && is_wanted(reason)) add({reason.row->title, &*reason.row->design, as_required(reason.row->verdict)});
+  };
+  add_sites(is_asked_about);
+  add_sites([&](const Alternative& one) { return advice.needs.plans_recovery() && is_strategy(one.candidate.design.site, advice.needs); });
+  for (const bool is_met : {true, false}) {
+    add_reasons([&](const Reason& one) { return !one.options.empty() && one.row->verdict.is_met() == is_met; });
+    add_sites([&](const Alternative& one) { return one.candidate.verdict.is_met() == is_met; });
+  }
+  add_reasons([](const Reason&) { return true; });
+  return all;
+}
+
+// "A standby" continues a sentence as "a standby". No title begins with a name.
+std::string as_label(std::string title) {
+  title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
+  return title;
+}
+
+}  // namespace
+
+std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice) {
+  using analysis::board::Question;
+  if (!advice.choice || advice.alternatives.empty()) return nullptr;
+  const std::vector<BoardOption> options = board_options(advice);
+  if (options.size() < 2) return nullptr;
+  const Needs& needs = advice.needs;
+  const std::string cluster = cluster_of(needs);
+  const Scenario& scenario = advice.choice->evaluation->scenario();
+  analysis::board::Terms terms = board_terms(scenario, scenario.expect, cluster);
+  terms.places = place_words(needs);
+  terms.load_per_s = std::max(terms.load_per_s, needs.least_capacity());
+
+  constexpr std::size_t usual_rows = 4, rows_with_recovery = 6;
+  Question question{.most_rows = needs.plans_recovery() ? rows_with_recovery : usual_rows, .chosen = 0};
+  question.basis = has_totals(advice) ? Question::Basis::total : Question::Basis::price;
+  question.reason = reason_for_choice(advice);
+  for (const BoardOption& option : options) {
+    const bool is_choice = &option == &options.front();
+    const analysis::Metrics metrics = is_choice ? advice.report.metrics : scorecard_metrics(*option.candidate, needs);
+    auto& design = question.designs.emplace_back(design_of(as_label(option.title), {&metrics, option.verdict, nullptr, cluster}, terms));
+    if (option.is_warned_of && option.verdict.is_met()) design.objection = "has a warning";
+    design.caveat = requests_caveat(*option.candidate, needs);
+  }
+  analysis::board::Board board = board_of(question);
+  board.left_out = 0;  // The title says how many designs were searched.
+  return std::make_shared<const analysis::board::Board>(std::move(board));
+}
+
+std::string reason_for_choice(const Advice& advice) {
+  if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
+  const Needs& needs = advice.needs;
+  std::string words = has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
+                                         : "Of the designs searched, it is the cheapest that meets every requirement";
+  if (!needs.start && !needs.allows_more_regions()) words += " in one region";
+  words += needs.lasting ? ", with the layout that the third year needs." : ".";
+  if (requests_caveat(advice.choice.value(), needs).empty()) return words;
+  return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
+         ": fewer requests than that succeed.";
+}
+
+std::string standing_of_choice(const Advice& advice, const analysis::board::Board* board) {
+  if (!advice.fits) return "Closest";
+  if (board == nullptr) return analysis::board::survives_zone(advice.report.metrics) ? "Recommended" : "Cheapest that fits";
+  return std::ranges::find(board->rows, as_label(advice.alternatives.front().title), &analysis::board::Row::name)->standing;
+}
+
+}  // namespace nines::scenarios
