@@ -41,7 +41,7 @@ void put_downtime_parts(const std::string& prefix, std::optional<double> systemi
   const double systemic = std::min(systemic_minutes.value_or(0), all);
   const Estimate none{0.0, 0.0, 0.0, "exact: the model has no systemic fault"};
   Metrics parts{part_of_total(*total, prefix + named::downtime_infrastructure, rest_of_total(*total, systemic)),
-                part_of_total(*total, prefix + named::downtime_systemic, systemic_minutes ? rest_of_total(*total, all - systemic) : none)};
+                part_of_total(*total, prefix + named::downtime_systemic, systemic_minutes || !has_figure(*total) ? rest_of_total(*total, all - systemic) : none)};
   metrics.insert(std::next(total), parts.begin(), parts.end());
 }
 

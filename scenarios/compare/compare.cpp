@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/report/alarms.hpp"
+#include "analysis/report/board/board.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/scorecard/total.hpp"
@@ -465,10 +466,6 @@ void add_scopes(const Decision& decision, analysis::ShortAnswer& answer) {
   answer.alarms.insert(answer.alarms.begin(), left_out.begin(), left_out.end());
 }
 
-std::string ranking_said(const RankedPair& pair) {
-  return analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.';
-}
-
 // The board, and the sentences that it does not replace.
 analysis::ShortAnswer brief_comparison(const analysis::Book& book, const std::vector<Line>& lines, const Decision& decision,
                                        const std::vector<RankedPair>& rankings) {
@@ -479,8 +476,15 @@ analysis::ShortAnswer brief_comparison(const analysis::Book& book, const std::ve
   brief.spacing = analysis::ShortAnswer::Spacing::before_tables;
   add_business_case(lines, decision, brief);
   brief.alarms = book.answer.alarms;
-  for (const RankedPair& pair : rankings)
-    if (pair.ranking.verdict() == Ranking::Verdict::open) brief.sentences.push_back(ranking_said(pair));
+  const auto label_of = [&](const std::string& name) {
+    const auto row = std::ranges::find(decision.board->rows, name, &analysis::board::Row::name);
+    return row == decision.board->rows.end() ? name : row->label;
+  };
+  for (const RankedPair& pair : rankings) {
+    if (pair.ranking.verdict() != Ranking::Verdict::open) continue;
+    const std::vector<std::string> open = ranking_sentences({label_of(pair.winner), label_of(pair.loser), pair.ranking});
+    brief.sentences.insert(brief.sentences.end(), open.begin(), lines.size() == 2 ? open.end() : open.begin() + 1);
+  }
   if (lines.size() == 2) add_differences(*lines[0].side, *lines[1].side, brief);
   brief.next = {"Ranges and all figures: --full"};
   return brief;
@@ -505,7 +509,8 @@ analysis::Book comparison(const std::vector<Side>& answers) {
   add_business_case(lines, decision, book.answer);
   if (names_one) book.answer.sentences.insert(book.answer.sentences.begin(), choice);
   if (lines.size() > 2)
-    for (const RankedPair& pair : rankings) book.answer.sentences.push_back(ranking_said(pair));
+    for (const RankedPair& pair : rankings)
+      book.answer.sentences.push_back(analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.');
   for (const Side& side : answers) {
     book.designs.push_back({side.name, side.metrics, side.alarms, decision.of(side).verdict});
     // The alarms on load are there already, also for results that store none.

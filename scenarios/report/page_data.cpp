@@ -13,7 +13,7 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/report/rewording.hpp"
-#include "analysis/report/short_answer.hpp"
+#include "analysis/report/brief_answer.hpp"
 #include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/extrapolation.hpp"
@@ -271,6 +271,10 @@ Json found_json(const Findings& found, PageDetail detail) {
   if (const analysis::Metric* whole = find(found.report.metrics, analysis::whole_uptime); whole != nullptr && has_figure(*whole))
     out["whole"] = analysis::availability_said(*whole);
   out["answer"] = Json::parse(answer_json(analysis::short_answer(found.report)));
+  if (const analysis::DesignVerdict verdict = analysis::verdict_of(found.report); verdict.is_met() && !found.report.expectations.empty())
+    out["verdict"] = verdict_words(verdict, found.report.expectations, analysis::requirement_said);
+  else if (!verdict.is_met())
+    out["verdict"] = verdict_text(verdict) + ". " + verdict_said(verdict);
   out["run"] = Json::parse(analysis::json(found.report));
   out["raised"] = Json(out["run"]["alarms"]);
   out["version_note"] = found.version_note;

@@ -26,7 +26,7 @@ std::string exchange_said(const BoardDesign& from, const BoardDesign& to) {
     if (from.keys[axis].value == to.keys[axis].value) continue;
     was.push_back(from.keys[axis].phrase);
     is.push_back(to.keys[axis].phrase);
-    value = from.keys[axis].value;
+    value = was.back().starts_with("zone ") ? was.back() : from.keys[axis].value;
   }
   if (was.size() == 1) was = {value};
   return fmt::format("{} instead of {}", fmt::join(is, ", "), fmt::join(was, ", "));
@@ -48,6 +48,8 @@ std::string key_phrase(const std::string& title, const std::string& value) {
   constexpr std::array<std::string_view, 9> counted{"zones",    "regions",    "brokers", "members",    "nodes",
                                                     "replicas", "partitions", "servers", "controllers"};
   const bool is_count = !value.empty() && value.find_first_not_of("0123456789") == std::string::npos;
+  if (!is_count && title == "zones" && value == "all") return "all zones";
+  if (!is_count && title == "zones" && value.find_first_of(",*") == std::string::npos) return "zone " + value;
   if (!is_count || std::ranges::count(counted, title) == 0) return title + ' ' + value;
   return value + ' ' + (value == "1" ? title.substr(0, title.size() - 1) : title);
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/text/quantity.hpp"
@@ -111,6 +112,19 @@ analysis::ProductWords product_words(const Space& space, std::uint64_t point) {
   const auto changes_product = [&](const Dimension& axis) { return sets_product(axis) || std::ranges::any_of(axis.also, sets_product); };
   const auto read = space.without_trace(point);
   return !read || !*read || std::ranges::any_of(space.dimensions(), changes_product) ? analysis::ProductWords{} : table_words_of(**read);
+}
+
+std::vector<std::string> chosen_regions_said(const Space& space, const std::vector<std::uint64_t>& points) {
+  if (std::ranges::count(space.dimensions(), "regions", &Dimension::name) == 0) return {};
+  std::set<std::string> all;
+  for (const std::uint64_t point : points) {
+    const std::optional<Scenario> read = space.without_trace(point).value_or(std::nullopt);
+    if (!read || read->topology.regions.size() < 2) continue;
+    std::vector<std::string> names(read->topology.regions.size());
+    std::ranges::transform(read->topology.regions, names.begin(), &Region::name);
+    all.insert("The " + std::to_string(names.size()) + " regions are " + analysis::listed(names) + '.');
+  }
+  return {all.begin(), all.end()};
 }
 
 AxisWords::AxisWords(const Space& space) : space_(&space) {

@@ -17,6 +17,9 @@ std::vector<std::string> axis_titles(const std::vector<Dimension>& axes);  // As
 // The nouns of the product at a point. They are the general ones if an axis changes the product, or if its clusters differ in it.
 analysis::ProductWords product_words(const Space& space, std::uint64_t point);
 
+// "The 2 regions are us-east-1 and us-east-2." for these points, if the short name `regions` has chosen them.
+std::vector<std::string> chosen_regions_said(const Space& space, const std::vector<std::uint64_t>& points);
+
 class AxisWords {
  public:
   explicit AxisWords(const Space& space);

@@ -285,20 +285,6 @@ class DesignTable {
     }
   }
 
-  // "With 2 regions: us-east-1 and us-east-2." The short name `regions` chooses them.
-  void add_chosen_regions(std::vector<std::string>& facts) const {
-    if (std::ranges::find(space_.dimensions(), "regions", &Dimension::name) == space_.dimensions().end()) return;
-    std::set<std::string> all;
-    for (const Line& line : std::span(lines_).first(std::min(lines_.size(), usual_conditions))) {
-      const auto read = space_.without_trace(line.point);
-      if (!read || !*read || (*read)->topology.regions.size() < 2) continue;
-      std::vector<std::string> names;
-      for (const auto& region : (*read)->topology.regions) names.push_back(region.name);
-      all.insert(fmt::format("The {} regions are {}.", names.size(), analysis::listed(names)));
-    }
-    facts.insert(facts.end(), all.begin(), all.end());
-  }
-
   void put_column(std::size_t c, AnswerTable& table) {
     std::vector<const Line*> filled;
     for (const Line& line : lines_)
@@ -359,7 +345,9 @@ class DesignTable {
     for (std::size_t axis = 0; axis < space_.dimensions().size(); ++axis)
       if (const std::string fact = "Zones are in " + words_.region(axis) + '.'; !words_.region(axis).empty() && std::count(facts.begin(), facts.end(), fact) == 0)
         facts.push_back(fact);
-    add_chosen_regions(facts);
+    std::vector<std::uint64_t> points(std::min(lines_.size(), usual_conditions));
+    std::ranges::transform(std::span(lines_).first(points.size()), points.begin(), &Line::point);
+    for (std::string& sentence : chosen_regions_said(space_, points)) facts.push_back(std::move(sentence));
     if (has_clusters_)
       facts.push_back(cluster_.empty() ? "The availability is that of all clusters at once, and each other figure that of the worst cluster."
                                        : "Figures are those of cluster " + cluster_ + '.');

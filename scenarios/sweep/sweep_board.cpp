@@ -220,8 +220,7 @@ class SweepBoard {
     if (overview_.is_by_total()) question.basis = analysis::board::Question::Basis::total;
     if (has_conditions_ || !overview_.pick()) return question;
     question.chosen = 0;
-    if (const Overview::Reason reason = overview_.reason(); !reason.is_price)
-      question.reason = (reason.words.starts_with("the ") ? "It is " + reason.words : analysis::capitalized(reason.words)) + '.';
+    if (const Overview::Reason reason = overview_.reason(); !reason.is_price) question.reason = "Reason: " + reason.words + '.';
     return question;
   }
 
@@ -244,6 +243,9 @@ class SweepBoard {
 
   void add_notes(analysis::board::Board& board) const {
     if (const std::string counts = counts_said(); !counts.empty()) board.effects.push_back(counts);
+    std::vector<std::uint64_t> points(board.rows.size());
+    std::ranges::transform(board.rows, points.begin(), [](const analysis::board::Row& row) { return row.point.value(); });
+    for (std::string& sentence : chosen_regions_said(space_, points)) board.notes.push_back(std::move(sentence));
     if (repeats_ > 1) board.notes.push_back(fmt::format("The figures are those of one of {} repeats.", repeats_));
     if (!cluster_.empty()) board.notes.push_back("The figures are those of cluster " + cluster_ + '.');
     const auto is_chosen = [](const Dimension& axis) { return !axis.is_condition; };

@@ -102,26 +102,27 @@ for (let i = 0; i < Number(process.argv[2]); ++i) {
 
 const members = nines('sweep etcd-three-zones --vary members=3,5,7 --vary zones=1,2,3 --method exact').trimEnd().split('\n');
 check(members.length <= 22 && members.every(line => [...line].length <= 80), `the sweep does not fit a terminal:\n${members.join('\n')}`);
-check(/^5 members instead of 3: quorum loss once in 29 years, not 12/m.test(members.join('\n')), 'the sweep does not say what five members buy');
+check(/^5 members instead of 3: \d+ USD more, quorum loss once in 29 years, not 12/m.test(members.join('\n')), 'the sweep does not say what five members buy');
 
 const first_screens = {
   sweep: 'sweep camunda-three-zones --load 150/s --vary zones=1,2,3 --vary machine=m6i.large,m6i.xlarge,m6i.2xlarge',
   comparison: 'compare camunda-single-zone camunda-three-zones camunda-three-regions --method exact',
   advice: 'advise --region eu-central-1 --load 200/s --rto 4h --rpo 1h --write advice.yaml',
 };
-for (const [name, command] of Object.entries(first_screens)) {
-  nines(`${command} -o ${name}.html`);
+for (const [kind, command] of Object.entries(first_screens)) {
+  nines(`${command} -o ${kind}.html`);
   for (const theme of ['light', 'dark']) {
-    const page = await open(browser, resolve(`${name}.html`), {theme});
+    const page = await open(browser, resolve(`${kind}.html`), {theme});
     await page.setViewportSize({width: 1366, height: 768});
     const table = await page.locator('.board table').boundingBox(),
       room = await page.locator('.board').boundingBox();
     check(table.y + table.height <= 768, `${page.title_of_test}: the board ends at ${table.y + table.height} pixels`);
     check(table.width <= room.width + 1, `${page.title_of_test}: the board is too wide`);
     check((await texts(page, '.board tbody .chip')).every(text => /^[✓▲✗] \S/.test(text)), `${page.title_of_test}: a mark lacks its symbol`);
-    await shows(page, '.board .spoken', /^It survives the loss of a zone/, /^It does not survive the loss of a zone/);
+    for (const name of [/^It survives the loss of a zone/, /^It does not survive the loss of a zone/])
+      check((await page.getByRole('img', {name}).count()) > 0, `${page.title_of_test}: a screen reader finds no mark ${name}`);
     await shows(page, '.board .step', /USD more than .*It survives a zone/);
-    if (name !== 'sweep') is(page, await page.locator('.sheet').first().locator('.board').count(), 1, 'boards on page 1');
+    if (kind !== 'sweep') is(page, await page.locator('.sheet').first().locator('.board').count(), 1, 'boards on page 1');
     await check_layout(page);
     await check_accessibility(page);
     await page.context().close();

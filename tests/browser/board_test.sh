@@ -1,3 +1,4 @@
+#!/bin/sh
 # The board in every output, and on the first screen of its pages. BOARD_SETS is the number of drawn sets of designs.
 . "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
 set -eu

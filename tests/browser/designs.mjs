@@ -13,12 +13,13 @@ async function opened(name, options) {
 const choose = (page, menu, label) => page.locator(`label:has(> span:text-is("${menu}")) select`).selectOption({label});
 const points = page => page.locator('.panel').first().locator('.point').count();
 
-// The first screen of an advice's details begins below its decision paper.
-async function check_first_screen(page) {
-  const bottom = await page
-    .locator('.figure svg')
-    .evaluate(chart => chart.getBoundingClientRect().bottom - document.querySelector('header').getBoundingClientRect().top);
-  check(bottom <= 900, `${page.title_of_test}: the chart ends at ${bottom} pixels`);
+// The chart fits on the screen of a laptop, with its legend above the panels. board.mjs checks the first screen.
+async function check_chart_fits(page) {
+  const chart = await page.locator('.figure svg').boundingBox(),
+    legend = await page.locator('.figure .key').first().boundingBox(),
+    panel = await page.locator('.panel').first().boundingBox();
+  check(chart.height <= 680, `${page.title_of_test}: the chart is ${chart.height} pixels high`);
+  check(legend.y <= panel.y, `${page.title_of_test}: the legend is below the chart`);
   await check_layout(page);
 }
 
@@ -44,9 +45,9 @@ function changed(name, copy, change) {
   return copy;
 }
 
-// The page has the terminal's columns. The cheapest design has one zone, and the recommendation says what that gives up.
+// The page has the terminal's columns. The cheapest design has one zone, so the headline names another one too.
 async function check_scorecard(page, printed) {
-  await shows(page, 'header p', /^Design: .*zones us-east-1\/a\..* less safe than .*if a zone fails, all requests fail for [\d.]+ h instead of/);
+  await shows(page, 'header p', /^A zone outage stops it for [\d.]+ h\. The cheapest that survives a zone is .* for \d+ USD more\.$/);
   const cells = await page.$$eval('#designs table', tables =>
     tables.flatMap(table => [...table.querySelectorAll('th button')].map((title, i) => [title.textContent, table.querySelector('tr.chosen').cells[i].textContent])),
   );
@@ -67,9 +68,9 @@ async function check_scorecard(page, printed) {
 
 async function sweep() {
   const page = await opened('sizes', {theme: 'dark'});
-  await check_first_screen(page);
-  is(page, await texts(page, '.panel-title'), ['Downtime', 'Quorum losses', 'Throughput'], 'the panels');
-  await shows(page, '.figure text', /^Cost, USD a month$/, /^99\.95 % allows 263 min$/, /^100\/s needed$/, /Recommended/);
+  await check_chart_fits(page);
+  is(page, await texts(page, '.panel-title'), ['Downtime', 'Infrastructure quorum losses', 'Throughput'], 'the panels');
+  await shows(page, '.figure text', /^Cost, USD a month$/, /^99\.95 % allows 263 min$/, /^100\/s needed$/, /: Cheapest/, /: Survives a zone$/);
   is(page, await points(page), 25, 'the points');
   await check_scorecard(page, readFileSync(`${folder}/sizes.txt`, 'utf8'));
 
@@ -78,6 +79,12 @@ async function sweep() {
   await page.keyboard.press('ArrowRight');
   check(/Downtime/.test(first) && (await page.textContent('.card')) !== first, 'an arrow key does not go to the next design');
   await page.keyboard.press('Escape');
+  await page.locator('.figure').evaluate(chart => chart.scrollIntoView({block: 'end'}));
+  await page.locator('.panel').last().locator('.point').last().dispatchEvent('mouseenter');
+  const card = await page.locator('.card').boundingBox();
+  check(card.y >= 0 && card.y + card.height <= page.viewportSize().height, 'the card of a low point leaves the screen');
+  await page.locator('.panel').last().locator('.point').last().dispatchEvent('mouseleave');
+  is(page, (await texts(page, '.axes option')).filter(name => /\w[._]\w/.test(name)), [], 'raw names in the menus');
 
   await page.locator('.scores th button', {hasText: 'Cost'}).click();
   await page.locator('.scores th button', {hasText: 'Cost'}).click();
@@ -122,7 +129,7 @@ async function sweep() {
 
 async function conditions() {
   const page = await opened('rates');
-  await check_first_screen(page);
+  await check_chart_fits(page);
   await shows(page, '.across-title', /^Zone-outage rate/);
   is(page, await page.locator('.panel').first().locator('.series').count(), 2, 'a line for each design');
   is(page, await page.locator('.panel').first().locator('.chosen').count(), 3, 'a best design for each rate');
@@ -135,16 +142,16 @@ async function conditions() {
 
 async function equal_prices() {
   const page = await opened('timers');
-  await check_first_screen(page);
-  await shows(page, 'h1', /^Recommended: election timeout 1s$/);
-  await shows(page, 'header p', /^The shortest one of at least 10 round trips \(.*\) that works and meets every expectation\./);
+  await check_chart_fits(page);
+  await shows(page, 'h1', /^Recommended: election timeout 1s, for \d+ USD a month$/);
+  await shows(page, 'header p', /^Reason: the shortest one of at least 10 round trips \(.*\) that works and meets every expectation\./);
   await shows(page, '.outside', /Above the chart: 99\.9 % allows 526 min$/);
   await shows(page, '.figure text', /^min a year, not from 0$/, /ruled out by an alarm$/);
 }
 
 async function user_texts() {
   const page = await opened('texts');
-  await check_first_screen(page);
+  await check_chart_fits(page);
   await shows(page, '.across-title', /^Partitions$/);
   is(page, await page.locator('img, header b b').count(), 0, 'elements from texts');
   const picture = await read_svg(page, await saved(page, 'Save SVG')),
@@ -166,7 +173,7 @@ async function user_texts() {
 
 async function advice() {
   const page = await opened('advice');
-  await check_first_screen(page);
+  await check_chart_fits(page);
   await shows(page, '.figure text', /^Off the chart: Budget 1,200 USD →$/, /At least 154\/s$/, /^Outside the chart: \d+ designs above 1,500 USD a month\.$/);
   await shows(page, '#answer-of-all .lines b', /^One zone\?$/);
   await shows(page, '.notes p', /^The search priced [\d,]+ designs\. It solved the availability of \d+/);
@@ -181,7 +188,7 @@ async function advice() {
       Object.assign(designs.rows[0], {figures: designs.rows[0].figures.map(() => null), frontier: false, shortlist: false, alarms: ['It is unstable.']});
     });
   const alarmed = await opened(crowded);
-  await check_first_screen(alarmed);
+  await check_chart_fits(alarmed);
   await shows(alarmed, 'header .alarms', /^Alarm 1\..*All 5 alarms$/);
   is(alarmed, await alarmed.locator('#answer-of-all .alarms li').count(), 5, 'the alarms below the chart');
   await shows(alarmed, '.note', /^Not plotted: 1 design without these figures\.$/);

@@ -52,11 +52,10 @@ async function both() {
   await check_pages(page, 8);
   await page.evaluate(() => document.body.classList.add('with-details'));
   is(page, await printed_pages(page, 'script'), 3 + (await printed_pages(page, '#paper')), 'the pages of the paper and the details');
-  await shows(page, '#paper h1', /^Recommended: three-zones$/);
+  await shows(page, '#paper h1', /^Recommended: three-zones, for \d+ USD a month$/);
   is(page, await texts(page, '.whole thead th'), ['three-zones', 'one-zone'], 'the columns');
   await row_says(page, 'Verdict', /^✓ metRecommended/, /^✗ not metIt misses an availability of at least 99\.985 % by .* a year\.$/);
-  const differences = await page.$$eval('.differences tbody tr', rows => rows.map(one => [...one.querySelectorAll('td')].map(cell => cell.textContent)));
-  check(differences.length >= 4 && differences.length <= 8 && differences.every(([one, other]) => one !== other), `the first page has ${differences}`);
+  is(page, await texts(page, '#paper .board .label'), ['one-zone', 'three-zones'], 'the rows of the board');
   await row_says(page, 'Zone destroyed', /^\d+ % fail for [\d.]+ s; jobs wait [\d.]+ min$/, /all data lost$/);
   await shows(page, '.whole .group', /No data are lost unless a cell says so\.$/);
   await row_says(page, 'Region destroyed', /\(restore\)up to 6 h of data lost$/, /all data lost$/);
@@ -71,19 +70,19 @@ async function long_texts() {
         ? markup + value
         : Array.isArray(value)
           ? value.map(changed)
-          : typeof value === 'object'
+          : value !== null && typeof value === 'object'
             ? Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, changed(inner)]))
             : value;
   changed_page(`${folder}/both.html`, `${folder}/long.html`, data => {
     const paper = (data.paper = changed(data.paper));
     paper.alarms = paper.sentences = paper.notes = Array(9).fill(markup.repeat(30));
-    for (const list of [paper.options, ...[...paper.figures, ...paper.losses, ...paper.differences].map(one => one.cells)]) list.push(...list);
+    for (const list of [paper.options, ...[...paper.figures, ...paper.losses].map(one => one.cells)]) list.push(...list);
   });
   const page = await open(browser, `${folder}/long.html`, {width: 390});
   await check_pages(page, 4.5); // The type stops shrinking at 4 points.
   await check_layout(page);
   is(page, await page.locator('#paper img, #paper b:text-is("bold")').count(), 0, 'elements from texts');
-  for (const part of ['h1', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /<img src=x><\/script>/);
+  for (const part of ['h1', '.board .label', 'thead th', '.parts li', '.bill td', 'dd']) await shows(page, `#paper ${part}`, /<img src=x><\/script>/);
   await shows(page, '#paper .alarms li', /^The details have 5 more alarms\.$/);
 }
 

@@ -6,7 +6,7 @@ cd "$folder" || exit 1
 
 "$NINES" run camunda-eks --method exact --quiet --format json >camunda-eks.json &&
   "$NINES" report camunda-eks --quiet -o camunda-eks.html >out || { cat out; exit 1; }
-"$NINES" sweep sweep-camunda-sizes --method exact --quiet -o sizes.html >sizes.txt   # Some designs miss an expectation, so it ends with exit code 4.
+"$NINES" sweep sweep-camunda-sizes --method exact --section scorecard --quiet -o sizes.html >sizes.txt   # Some designs miss an expectation, so it ends with exit code 4.
 # The worse design is named first.
 cat >three-zones.yaml <<'YAML'
 apiVersion: nines/v1

@@ -69,7 +69,8 @@ async function helm_values(page, user) {
   await shows(page, '.tiles .change', /^\d+ USD more$/); // Disks without a price would be the cheapest.
   await user.fill('#design', {'Name of this design': 'Larger disks'});
   await ends_well(page, user, /^Recommended/);
-  is(page, await texts(page, '.compared thead th'), ['What I have', 'Larger disks'], 'the candidates');
+  is(page, await texts(page, '.compared .board .label'), ['What I have', 'Larger disks'], 'the candidates');
+  await shows(page, '.compared summary', /^\d+ figures are the same for all$/);
   await shows(page, '.compared tr', /^Verdict✗.*IOPS/, /^Zone fails/);
   await shows(page, '.compared .alarms li', /^Assumed for What I have and Larger disks.*the region eastus/);
 }

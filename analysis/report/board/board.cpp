@@ -78,12 +78,22 @@ Metrics metrics_of_row(const Design& design, const Board& board) {
   return all;
 }
 
+// The headline's differences get their steps. Alternatives without axes are weighed against a choice.
+const Design* named_base(const Design& design, const Named& named, const Question& question) {
+  if (&design == named.safer) return named.first;
+  if (&design == named.first) return named.cheapest;
+  const bool is_alternative =
+      question.chosen && design.keys.empty() && named.first != nullptr && named.safer == nullptr;
+  return is_alternative && price_of(*named.first) < price_of(design) ? named.first : nullptr;
+}
+
 }  // namespace
 
 Board board_of(const Question& question) {
   const std::vector<Design>& all = question.designs;
   Board board{.axes = question.axes};
-  board.is_judged = std::ranges::any_of(all, [](const Design& one) { return one.verdict.requirements > 0; });
+  board.is_judged = std::ranges::all_of(
+      all, [](const Design& one) { return one.verdict.requirements > 0 || one.has_error; });
   const bool is_choice = question.kind == Question::Kind::choice && !all.empty();
   const auto has_other_conditions = [&](const Design& one) {
     return one.conditions != all.front().conditions;
@@ -110,9 +120,7 @@ Board board_of(const Question& question) {
     row.is_on_shortlist = shortlist.contains(design);
     if (design == named.first) row.standing = named.standing;
     if (design == named.safer) row.standing = std::string("Survives a ") + design->places.zone;
-    const Design* base = design == named.safer   ? named.first
-                         : design == named.first ? named.cheapest
-                                                 : nullptr;
+    const Design* base = named_base(*design, named, question);
     if (is_choice && has_one_currency && !row.is_ruled_out)
       row.step = step_to(*design, base, shown, question.varied);
   }

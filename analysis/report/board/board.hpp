@@ -81,7 +81,7 @@ struct Board {
   std::vector<std::string> effects{};  // What each axis of a sweep changes.
   std::vector<std::string> notes{};
   std::uint64_t left_out = 0;  // The number of designs without a row.
-  bool is_judged = false;      // Some design has requirements.
+  bool is_judged = false;      // All designs have requirements.
   // For charts: the metrics to plot against the cost, and the axis by which to colour the designs.
   std::vector<std::string> plotted{};
   std::optional<std::size_t> main_axis{};

@@ -257,7 +257,7 @@ std::optional<Step> step_to(const Design& design, const Design* base, const Show
   const std::string gains = listed(texts_of(changes.gains(), &Change::clause));
   const std::string losses = listed(texts_of(changes.losses(), &Change::clause));
   const std::string effect = !gains.empty()    ? "It " + gains + (losses.empty() ? "" : ", but " + losses)
-                             : !losses.empty() ? "It has no measurable gain, and " + losses
+                             : !losses.empty() ? "It gains nothing measurable, and " + losses
                                                : "It has no measurable gain";
   return Step{base->label, base_said(*base, design), cost, money_said(cost, currency_of(design)),
               effect + '.' + held_back_said(*base, design)};

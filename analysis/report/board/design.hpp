@@ -33,6 +33,7 @@ struct Terms {
   std::vector<Target> targets{};
   ProductWords words{};
   PlaceWords places{};
+  std::string commands{};  // What its load and its throughput count: "process instances".
   double load_per_s = 0;
   bool is_systemic_assumed = false;  // The rate of some systemic fault is assumed.
 };

@@ -119,7 +119,8 @@ std::string open_data_loss_note(const Shown& shown) {
   std::erase_if(worst, [&](const Design* one) {
     return worst_rate(one) <= 0 || frequency_said(worst_rate(one)) != frequency_said(most);
   });
-  return fmt::format("Data are lost at worst {}{}.", frequency_said(most), designs_called(worst, shown));
+  return fmt::format("Data may be lost as often as {}{}.", frequency_said(most),
+                     designs_called(worst, shown));
 }
 
 std::string chance_note(const Shown& shown) {
@@ -139,6 +140,13 @@ std::string workers_note(const Shown& shown) {
       longest_s = std::max(longest_s, loss->worker_wait_s);
   return longest_s > 0 ? "After a node fails, some job workers stall for up to " + time_said(longest_s) + '.'
                        : "";
+}
+
+std::string commands_note(const Shown& shown) {
+  const auto counted = [](const Design& design) { return design.command_bytes > 0 ? "" : design.commands; };
+  const auto differs = [&](const Design* design) { return counted(*design) != counted(*shown.front()); };
+  const std::string words = std::ranges::any_of(shown, differs) ? by_design(shown, counted) : "";
+  return words.empty() ? "" : "The throughput counts " + words + '.';
 }
 
 std::string storage_note(const Shown& shown) {
@@ -173,6 +181,7 @@ std::vector<std::string> notes_of(const Shown& all, const Board& board) {
   const bool has_clusters = std::ranges::any_of(shown, &Design::has_clusters);
   std::vector<std::string> notes{
       systemic_note(shown, board),
+      commands_note(shown),
       storage_note(shown),
       chance_note(shown),
       lost_data_note(shown, LossKind::zone, LossKind::zone_destroyed),

@@ -50,7 +50,8 @@ std::string markdown(const Board& board) {
     for (const Outcome& outcome : row.marks) cells.push_back(outcome.text);
     if (has_remarks) cells.push_back(remark_of(row));
   }
-  if (std::ranges::any_of(board.columns, [](const Column& column) { return column.target.has_value(); }))
+  if (board.is_judged &&
+      std::ranges::any_of(board.columns, [](const Column& column) { return column.target.has_value(); }))
     table.rows.emplace_back(std::move(required)).resize(table.headings.size());
   table.notes = {marks_explained};
 

@@ -54,8 +54,9 @@ std::vector<BoardOption> board_options(const Advice& advice) {
 }
 
 // "A standby" continues a sentence as "a standby". No title begins with a name.
-std::string as_label(std::string title) {
+std::string as_label(std::string title, const Needs& needs) {
   title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
+  if (const std::size_t platform = title.rfind(", "); platform != std::string::npos && !needs.platforms.empty()) title.replace(platform, 2, " on ");
   return title;
 }
 
@@ -80,7 +81,7 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
   for (const BoardOption& option : options) {
     const bool is_choice = &option == &options.front();
     const analysis::Metrics metrics = is_choice ? advice.report.metrics : scorecard_metrics(*option.candidate, needs);
-    auto& design = question.designs.emplace_back(design_of(as_label(option.title), {&metrics, option.verdict, nullptr, cluster}, terms));
+    auto& design = question.designs.emplace_back(design_of(as_label(option.title, needs), {&metrics, option.verdict, nullptr, cluster}, terms));
     if (option.is_warned_of && option.verdict.is_met()) design.objection = "has a warning";
     design.caveat = requests_caveat(*option.candidate, needs);
   }
@@ -104,7 +105,7 @@ std::string reason_for_choice(const Advice& advice) {
 std::string standing_of_choice(const Advice& advice, const analysis::board::Board* board) {
   if (!advice.fits) return "Closest";
   if (board == nullptr) return analysis::board::survives_zone(advice.report.metrics) ? "Recommended" : "Cheapest that fits";
-  return std::ranges::find(board->rows, as_label(advice.alternatives.front().title), &analysis::board::Row::name)->standing;
+  return std::ranges::find(board->rows, as_label(advice.alternatives.front().title, advice.needs), &analysis::board::Row::name)->standing;
 }
 
 }  // namespace nines::scenarios

@@ -216,6 +216,7 @@ std::optional<BatchAnswer> batch_answer_in(std::string_view bytes, analysis::Enf
   answer.card = stored_card(answer.row, from);
   answer.verdict = stored_verdict(answer.row, from);
   answer.terms = stored_terms(from);
+  answer.terms.commands = answer.commands;
   answer.enforced = enforced;
   if (enforced == analysis::Enforced::verdict) answer.exit = enforced_exit(answer.exit, answer.verdict);
   if (!answer.errors.empty()) answer.card.clear();

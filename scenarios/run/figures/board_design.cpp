@@ -20,8 +20,11 @@ analysis::board::Terms board_terms(const Scenario& scenario, const std::vector<E
     if ((line.cluster.empty() || line.cluster == cluster) && (line.currency.empty() || line.currency == scenario.costs.currency))
       terms.targets.push_back({std::string(name_of(line).own()), line.value, line.comparison == at_least || line.comparison == greater});
   const auto own = std::ranges::find(scenario.clusters, cluster, &Cluster::name);
-  if (own != scenario.clusters.end() || scenario.clusters.size() == 1)
-    terms.load_per_s = demand_of(own != scenario.clusters.end() ? *own : scenario.clusters.front());
+  if (own != scenario.clusters.end() || scenario.clusters.size() == 1) {
+    const Cluster& only = own != scenario.clusters.end() ? *own : scenario.clusters.front();
+    terms.commands = command_words(only);
+    terms.load_per_s = demand_of(only);
+  }
   terms.is_systemic_assumed = std::ranges::any_of(
       to_world(scenario).modes, [](const failure::Mode& mode) { return is_systemic(mode) && mode.evidence == failure::Evidence::assumed; });
   return terms;

@@ -97,8 +97,7 @@ TEST(Board, NamesTwoDesignsIfTheCheapestIsFragile) {
             "Cheapest: one, for 509 USD a month. A zone outage stops it for 4.4 h. The cheapest that survives a zone is "
             "three, for 285 USD more.");
   // The differences are those of the printed figures: 794 - 509 and 94 - 63.
-  EXPECT_EQ(board::step_said(board.rows[1]),
-            "three: 285 USD more than one. It survives a zone and saves 31 min of downtime a year.");
+  EXPECT_EQ(board::step_said(board.rows[1]), "three: 285 USD more than one. It survives a zone and saves 31 min of downtime a year.");
   EXPECT_EQ(board.rows[2].step.value().from, "three");
 }
 
@@ -110,9 +109,7 @@ TEST(Board, RecommendsADesignThatSurvivesAZone) {
 }
 
 TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
-  const auto effect = [](const Sample& dearer) {
-    return board_of({{.name = "base", .error = 10}, dearer}).rows[1].step.value().effect;
-  };
+  const auto effect = [](const Sample& dearer) { return board_of({{.name = "base", .error = 10}, dearer}).rows[1].step.value().effect; };
   EXPECT_EQ(effect({.name = "noisy", .cost = 200, .minutes = 45, .error = 10}), "It has no measurable gain.");
   EXPECT_EQ(effect({.name = "slow", .cost = 200, .minutes = 30, .throughput = 150}),
             "It saves 30 min of downtime a year, but sustains 25 % less load.");
@@ -121,7 +118,7 @@ TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(alike.notes.front(), HasSubstr("20 min of this downtime and another 0.8 quorum losses"));
+  EXPECT_THAT(alike.notes.front(), HasSubstr("20 min of this downtime. The table leaves out their 0.8 quorum losses"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

@@ -62,8 +62,8 @@ class BusinessCase(unittest.TestCase):
 
     def test_the_choice_flips_where_the_answer_says(self):
         even = amount("less than # EUR, the total is lowest with one", self.nines(COMPARE + " --currency EUR"))
-        for factor, winner in ((0.9, "one"), (1.1, "three")):
-            self.assertIn(f"Recommended: {winner}.", self.nines(f"{COMPARE} --set 'operations.downtimeCost={factor * even:.0f} EUR/h'"))
+        for factor, winner in ((0.9, "Lowest yearly total: one"), (1.1, "Recommended: three")):
+            self.assertIn(f"{winner}, for", self.nines(f"{COMPARE} --set 'operations.downtimeCost={factor * even:.0f} EUR/h'"))
 
     def test_of_totals_that_tie_the_safer_design_is_advised(self):
         call = "advise one.yaml --machine m6i.large --only regions=1 --downtime-cost "
@@ -74,7 +74,7 @@ class BusinessCase(unittest.TestCase):
         text = (self.folder / "three.yaml").read_text()
         (self.folder / "three.yaml").write_text(text + "costs: {currency: CHF}\n")
         said = self.nines(COMPARE)
-        self.assertRegex(said, r"Recommended: three\..*Prices in CHF are converted")
+        self.assertRegex(said, r"Recommended: three,.*Prices in CHF are converted")
         self.assertNotRegex(said, r"\d CHF")
         (self.folder / "three.yaml").write_text(text.replace("4000", "400"))
         self.nines("run three.yaml --method exact -o three.json")
@@ -98,7 +98,7 @@ class BusinessCase(unittest.TestCase):
 
     def test_a_sweep_recommends_the_lowest_total_and_writes_the_lowest_bill(self):
         said = self.nines("sweep three.yaml --vary members=1,3 --set 'expect=uptime.all >= 99%' --write best.yaml")
-        self.assertRegex(said, "Best design members 3: the lowest yearly total.* less than .* lowest with members 1.* is the cheapest")
+        self.assertRegex(said, "Recommended: 3 members, .* the lowest yearly total.* less than .* lowest with members 1.* is the cheapest")
         self.assertRegex((self.folder / "best.yaml").read_text(), "brokers: 1")
 
     def test_an_advice_agrees_with_compare_and_its_paper_answers_first(self):
@@ -107,7 +107,7 @@ class BusinessCase(unittest.TestCase):
         on_call = [self.metrics(f"three.yaml --method exact --set operations.coverage={hours}")["cost.total_year"]["value"] for hours in ("8x5", "24x7")]
         for name in ("advice.md", "compared.md"):
             first_page, later_pages = (self.folder / name).read_text().replace("\\", "").split("### The installation")
-            for words in ("without downtime", "Break-even", "the loss of a node or a zone", "You can promise", "8x5"):
+            for words in ("without downtime", "Break-even", "| Zone fails |", "You can promise", "8x5"):
                 self.assertIn(words, first_page, name)
             self.assertIn("on call around the clock", later_pages, name)
             self.assertNotIn("draws", first_page)

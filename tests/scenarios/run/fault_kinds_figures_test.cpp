@@ -22,9 +22,7 @@ namespace named = analysis::named;
 
 // Zones fail often, so that a few hundred years have many losses of each kind.
 Scenario drawn_design(std::mt19937_64& random) {
-  const auto one_of = [&](std::initializer_list<const char*> values) -> std::string {
-    return *(values.begin() + random() % values.size());
-  };
+  const auto one_of = [&](std::initializer_list<const char*> values) -> std::string { return *(values.begin() + random() % values.size()); };
   const bool is_etcd = random() % 2 == 0;
   std::vector<Setting> settings{{"zones", one_of({"1", "2", "3"})},
                                 {"faults.zone-outage.rate", one_of({"2/year", "6/year"})},
@@ -50,17 +48,14 @@ const analysis::Metric& metric_in(const analysis::Metrics& metrics, const char* 
 
 void expect_sums(const analysis::Metrics& metrics) {
   const auto value = [&](const char* name) { return metric_in(metrics, name).value.value(); };
-  EXPECT_NEAR(value(named::downtime_infrastructure) + value(named::downtime_systemic), value(named::downtime),
-              1e-6 * value(named::downtime));
-  EXPECT_NEAR(value(named::quorum_infrastructure) + value(named::quorum_systemic), value(named::quorum_per_year),
-              1e-6 * value(named::quorum_per_year));
+  EXPECT_NEAR(value(named::downtime_infrastructure) + value(named::downtime_systemic), value(named::downtime), 1e-6 * value(named::downtime));
+  EXPECT_NEAR(value(named::quorum_infrastructure) + value(named::quorum_systemic), value(named::quorum_per_year), 1e-6 * value(named::quorum_per_year));
 }
 
 // Twice the 95 % interval is about four standard errors. The mean of all ratios finds a smaller, common error.
 TEST(FaultKinds, OfDrawnDesignsAgreeWithRawSimulatedYears) {
   constexpr int designs = 20;
-  constexpr std::array parts{named::downtime_infrastructure, named::downtime_systemic, named::quorum_infrastructure,
-                             named::quorum_systemic};
+  constexpr std::array parts{named::downtime_infrastructure, named::downtime_systemic, named::quorum_infrastructure, named::quorum_systemic};
   std::mt19937_64 random(testing_worlds::test_seed());
   std::array<double, parts.size()> mean_ratios{};
   for (int i = 0; i < designs; ++i) {

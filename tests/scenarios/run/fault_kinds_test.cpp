@@ -21,8 +21,7 @@ std::set<std::string> systemic_modes(const std::vector<Setting>& settings = {}) 
 Setting own_fault(const std::string& keys) { return {"faults.own", "{rate: 1/year, duration: 1h, " + keys + '}'}; }
 
 TEST(FaultKinds, TheCatalogueHasFourSystemicModes) {
-  EXPECT_THAT(systemic_modes(),
-              testing::ElementsAre("common-software", "data-deletion", "operator-error", "operator-slip"));
+  EXPECT_THAT(systemic_modes(), testing::ElementsAre("common-software", "data-deletion", "operator-error", "operator-slip"));
 }
 
 TEST(FaultKinds, AnOwnFaultOfTheWholeClusterIsSystemicUnlessItSaysOtherwise) {
@@ -33,8 +32,7 @@ TEST(FaultKinds, AnOwnFaultOfTheWholeClusterIsSystemicUnlessItSaysOtherwise) {
 
 TEST(FaultKinds, AFaultOfOnePlaceCannotBeSystemic) {
   const auto file = library_file("camunda-three-zones");
-  const auto read = read_scenario(file.value().text, file.value().name, embedded_catalogs(),
-                                  {own_fault("scope: zone, effect: stop, kind: systemic")});
+  const auto read = read_scenario(file.value().text, file.value().name, embedded_catalogs(), {own_fault("scope: zone, effect: stop, kind: systemic")});
   ASSERT_FALSE(read);
   EXPECT_THAT(read.error().front().what, testing::HasSubstr("needs 'scope: cluster'"));
 }

@@ -32,9 +32,6 @@ const said_as = [
   [/\bdemand_met\b/g, 'time with the load met'],
   [/\bcost\.month\b/g, 'monthly cost'],
   [/\bfailover\.p99\b/g, 'p99 failover time'],
-  [/\blatency\.p99\b/g, 'p99 latency'],
-  [/\bthroughput\.healthy\b/g, 'throughput'],
-  [/\br[tp]o(?= [<>])/g, name => name.toUpperCase()],
   [/>=/g, 'at least'],
   [/<=/g, 'at most'],
 ];
@@ -67,7 +64,7 @@ function shown_lines(list) {
       'li',
       {class: mark || null},
       el('b', null, verdicts[figure] ?? tight(figure)),
-      el('span', null, figure in verdicts ? capital(expected(words)) : figure === 'Verdict' ? expected(words) : tight(words)),
+      el('span', null, figure in verdicts ? capital(expected(words)) : tight(words)),
     );
   return list.length > 0 && el('ul', {class: 'lines'}, list.map(line));
 }
@@ -138,12 +135,13 @@ function answer_body() {
     has_one_cluster = Object.keys(found.availability).length === 1,
     drawing = has_one_cluster && budget(),
     scores = key_scores(found.run.scorecard);
+  const in_words = line => (line.figure === 'Verdict' && found.verdict ? {...line, words: found.verdict} : line);
   const is_drawn = line => (line.topic === 'downtime' ? drawing : scores.some(score => score.words === line.words));
   return [
     key_figures(scores, has_one_cluster ? value_of('downtime.minutes_per_year') : null),
     alarms(answer.alarms),
     drawing,
-    lines(answer.lines.filter(line => !is_drawn(line))),
+    lines(answer.lines.filter(line => !is_drawn(line)).map(in_words)),
     losses_table(answer.losses),
     answer_table(answer.table),
   ];

@@ -64,7 +64,7 @@ function designs_answer_section() {
   return section(
     'answer-of-all',
     kind === 'advice' ? 'Advice' : 'Answer',
-    el('h2', null, tight(answer.title)),
+    el('h2', null, tight(answer.title || 'Comparison')),
     question.length > 200 && el('p', null, question),
     answer.sentences.length > 0 && el('p', null, tight(answer.sentences.join(' '))),
     alarms(answer.alarms),

@@ -80,9 +80,7 @@ function board_heading({metric, title, unit, target_words}) {
 /** @param {BoardMark} outcome */
 function board_mark({mark, text, words}) {
   if (mark === null) return el('td', {class: 'outcome'}, '–');
-  const chip = board_text('span', `chip ${mark}`, text);
-  chip.setAttribute('aria-hidden', 'true');
-  return el('td', {class: 'outcome', title: words}, chip, board_text('span', 'spoken', words));
+  return el('td', {class: 'outcome'}, el('span', {class: `chip ${mark}`, role: 'img', 'aria-label': words, title: words}, text));
 }
 
 /**
