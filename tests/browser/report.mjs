@@ -1,6 +1,6 @@
 // Opens reports: node report.mjs REPORT.html[=RESULT.json]... With a result, the page must show its figures.
 import {readFileSync} from 'node:fs';
-import {check, check_accessibility, check_keyboard, check_layout, finish, is, launch, open, shows, texts} from './browser.mjs';
+import {check, check_accessibility, check_keyboard, check_layout, finish, is, launch, open, shows} from './browser.mjs';
 
 const open_tables = page =>
   page.evaluate(() =>
@@ -107,7 +107,7 @@ async function check_figures(page, result) {
   check_numbers(texts, data, page.title_of_test);
   if (page.title_of_test.startsWith('camunda-eks')) await check_components(page);
   if (!result) return;
-  is(page, await texts(page, 'header .key-figures dt'), ['Cost', 'Downtime', 'Quorum loss', 'Throughput'], 'the tiles');
+  is(page, await page.locator('header .key-figures dt').allTextContents(), ['Cost', 'Downtime', 'Quorum loss', 'Throughput'], 'the tiles');
   await shows(page, 'header .losses tr', /^FailureOnce inRequests that failData lost$/, /^zone[\d.]+ (years|months).* for [\d.]+ (s|min|h)/);
   const {metrics} = JSON.parse(readFileSync(result, 'utf8')),
     shown = data.answers[0].run.metrics;

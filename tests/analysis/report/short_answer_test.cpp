@@ -70,8 +70,10 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "  Main causes     region outages 47 %, major operator errors 18 %\n"
             "\n"
             "  Failure  Once in  Requests that fail  Data lost\n"
-            "  zone     4 years  34 % for 65 s       none\n"
-            "  Each failure hits its worst place and lasts its mean time.\n");
+            "  zone     4 years  ▲ 34 % for 65 s     none\n"
+            "  Each failure hits its worst place and lasts its mean time. The cluster\n"
+            "  recovers by itself within a minute (✓), recovers slowly, by hand or partly\n"
+            "  (▲), or stays down until the failure ends (✗).\n");
 }
 
 TEST(ShortAnswer, TheThroughputNamesWhatItAssumes) {

@@ -153,7 +153,7 @@ def promises_hold(needs, advice):
             yield f"{other} {f'costs {other.cost:.0f}' if other.fits else 'does not fit'}, and {cost:.0f} was promised"
         elif advice.total and advice.fits and changed == needs:
             compared = nines("compare", "other.yaml", "advice.yaml", "--method", "exact", "--format", "json", "-j1").stdout
-            if "Recommended: advice.yaml" not in compared and abs(other.total - advice.total) > 1:
+            if not re.search(r"(Recommended|Lowest yearly total): advice\.yaml", compared) and abs(other.total - advice.total) > 1:
                 yield f"compare does not prefer the advice to that of {other}"
 
 

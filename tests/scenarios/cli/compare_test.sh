@@ -28,11 +28,15 @@ says out "over the years"
 
 expect 0 "three members or five" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q
 tr -s ' \n' ' ' <out >joined
+says joined "etcd-five-nodes: 290 USD more than etcd-three-zones. It loses its quorum once in 29 years instead of 12."
+grep -qE "partitions|ranking|saves" out && fail "the board has a difference that does not exist, or a ranking of equal figures"
+expect 0 "three members or five, in full" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q --full
+tr -s ' \n' ' ' <out >joined
 says joined "Both are down about"
 says joined "a month less; but it is less safe: it tolerates 1 failed member instead of 2 failed members."
 says out "Zone fails"
-grep -qE "partitions|ranking" out && fail "a difference that does not exist, or a ranking of equal figures"
-expect 0 "a price of downtime" "$NINES" compare camunda-single-zone camunda-three-zones --method exact -q
+grep -qE "partitions|The ranking" out && fail "a difference that does not exist, or a ranking of equal figures"
+expect 0 "a price of downtime" "$NINES" compare camunda-single-zone camunda-three-zones --method exact -q --full
 tr -s ' \n' ' ' <out | grep -qE "costs you more than [0-9],?[0-9][0,]* USD" || fail "the break-even price has more than two digits"
 
 expect 2 "one alone" "$NINES" compare priced.yaml

@@ -63,7 +63,7 @@ class Consequences(unittest.TestCase):
 
     def test_one_region_with_a_majority_can_lose_the_data(self):
         said = self.text("run camunda-two-regions-failover --method exact --section data", "cluster.replication=3", "operations.failover=off")
-        self.assertRegex(said, r"region destroyed \S+ years \d+ % for \S+ days \(no quorum\) up to all")
+        self.assertRegex(said, r"region destroyed \S+ years ✗ \d+ % for \S+ days \(no (quorum\) up to all|up to all quorum\))")  # The cell may wrap.
 
     def test_a_users_name_is_not_reworded(self):
         said = self.text("explain rabbitmq-three-zones", "faults.rack-partition={scope: cluster, effect: stop, rate: 1/year, duration: 1h}")

@@ -85,10 +85,11 @@ class Episodes(unittest.TestCase):
         self.assertIn(repr(self.downtime("head.yaml")["value"]), self.nines(f"{sweep} --format json"))
 
     def test_a_comparison_sees_a_rare_fault_double_also_in_stored_results(self):
-        more = self.downtime("head.yaml -o head.h5")["value"] - self.downtime("base.yaml -o base.h5")["value"]
+        base, head = (self.downtime(f"{name}.yaml -o {name}.h5")["value"] for name in ("base", "head"))
         for kind in ("yaml", "h5"):
-            answer = " ".join(self.nines(f"compare base.{kind} head.{kind}").split())
-            self.assertIn(f"base is down {more:.0f} min a year less than head", answer)
+            answer = " ".join(self.nines(f"compare base.{kind} head.{kind} --full").split())
+            self.assertIn(f"Least downtime: base, with {base:.0f} min a year", answer)
+            self.assertIn(f"base is down {head - base:.0f} min a year less than head", answer)
 
 
 if __name__ == "__main__":

@@ -20,6 +20,8 @@ expect 0 "the import" "$NINES" import helm -f values.yaml --region eu-central-1 
 minutes() { tr -d ' \n' <"$1" | grep -o '"downtime.minutes_per_year":{"value":[0-9.]*' | sed 's/.*://; q' >>minutes; }
 for command in "run --method exact" "run --replications 200" explain "advise --machine m6i.xlarge --only brokers=3 --only partitions=3 --only copies=3"; do
   expect 0 "$command" "$NINES" $command main.yaml --format json
+  # The board of an advice begins with a cheaper design. The first evaluation is that of the advised one.
+  case $command in advise*) sed -i -n '/^  "evaluations":/,$p' out ;; esac
   minutes out
 done
 expect 0 "the page" "$NINES" report main.yaml -o main.html
@@ -58,11 +60,14 @@ done
 expect 0 "only a script" "$NINES" run camunda-three-zones --set catalogs.faults=none --replications 3 --set 'script=[{at: 1day, fault: stop, on: us-east-1, for: 1h}]'
 says out "of downtime a year"
 
-for command in explain "compare --method exact camunda-three-zones"; do
+for command in explain "compare --method exact --full camunda-three-zones"; do
   expect 0 "the only disk is lost" "$NINES" $command camunda-single-node --set faults.node-replacement.effect=replace
   unwrap
   grep -qE "once in 9.8 years,? from all causes" text || fail "$command lacks the frequent losses"
 done
+expect 0 "the only disk is lost, on the board" "$NINES" compare --method exact camunda-three-zones camunda-single-node --set faults.node-replacement.effect=replace
+unwrap
+grep -qF "once in 9.8 years" text || fail "the board lacks the frequent losses"
 
 # An expectation causes its figure to be computed, also in a solved sweep.
 cat >>small.yaml <<'YAML'
@@ -70,5 +75,7 @@ expect: [failover.p99 <= 60s, uptime.promise >= 99%, budget.exhausted_month <= 5
 sweep: {axes: {cluster.load: [{processInstances: 200/s}]}}
 YAML
 expect 4 "slow figures in a solved sweep" "$NINES" sweep small.yaml --method exact
-says out "it cannot work either"
+says out "No design meets every requirement."
+says out "✗ cannot work: too small for its load"
+grep -qE 'overloaded +5\.1 s +99\.9[0-9]* %' out || fail "the board lacks the failover time or the SLA"
 finish

@@ -22,7 +22,7 @@ sed '/^faults:/,$d' small.yaml >quiet.yaml
 for kind in table json csv markdown; do
   expect 0 "nothing fails, $kind" "$NINES" run --full quiet.yaml --method exact --format $kind
   says out "no failure mode is on"
-  grep -v layout.survives_zone out | grep -qiE '[^a-z]inf|100 %|99\.9999' && fail "nothing that fails is no certainty ($kind)"
+  grep -v layout.survives_zone out | grep -qiE '[^a-z]inf(inity)?([^a-z]|$)|100 %|99\.9999' && fail "nothing that fails is no certainty ($kind)"
 done
 expect 2 "a replication of no simulation" "$NINES" run quiet.yaml --method exact --only-replication 3
 

@@ -61,7 +61,7 @@ class FirstScreen(unittest.TestCase):
         self.assertRegex(text, r"Verdict +✗ cannot work")
         self.assertIn("2,000 needed", " ".join(text.split()))
 
-    def test_an_advice_begins_with_its_verdict_and_lists_the_options(self):
+    def test_an_advice_begins_with_the_board_and_its_verdict(self):
         for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --helm values.yaml",
                               "--profile etcd-3.6 --region frankfurt --load 500/s --rto 1h --rpo 5min --latency 200ms --budget 5000EUR",
                               "--profile nats-2.14 --region us-east-1")):
@@ -69,7 +69,8 @@ class FirstScreen(unittest.TestCase):
                 text = self.nines("advise " + call)
                 self.assertEqual(labels(text)[:2], ["Verdict", "Cost"])
                 self.assertRegex(text, r"Verdict +✓ met: ")
-                self.assertRegex(text, r"Option +A month +Down a year")
+                self.assertRegex(text, r"(?ms)^Recommended: .* Cost +Downtime .*^> .*^  Verdict ")
+                self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
 
     def test_a_crash_takes_longer_than_a_handover_by_both_methods(self):
         solved, simulated = (json.loads(self.nines(f"run etcd-three-zones --format json {method}"))["metrics"] for method in ("--method exact", ""))

@@ -54,11 +54,12 @@ class Kafka(unittest.TestCase):
             self.assertIn(hint, nines("validate", "kafka-three-zones", *sets(*settings.split()), code=3).stderr)
 
     def test_a_sweep_has_them_as_headings(self):
-        table = nines("sweep", "kafka-three-zones", "--vary", "min.insync.replicas=2,3", "--vary", "acks=1,all", *FEW_YEARS)
+        table = nines("sweep", "kafka-three-zones", "--vary", "min.insync.replicas=2,3", "--vary", "acks=1,all", "--section", "scorecard", *FEW_YEARS)
+        self.assertIn("min.insync.replicas 2, acks all", table.stdout)
         self.assertRegex(table.stdout, r"min\.insync\.replicas +acks")
         self.assertNotIn("also change", table.stderr)
         self.assertIn("131 MB/s", " ".join(table.stdout.split()))
-        self.assertNotIn("all have about", table.stdout)  # A minimum of 3 is down a hundred times as long.
+        self.assertNotIn("No design is measurably down less", table.stdout)  # A minimum of 3 is down a hundred times as long.
 
     def test_two_names_for_one_key_are_refused(self):
         both = nines("validate", "kafka-three-zones", *sets("retention.ms=3600000", "log.retention.hours=168"), code=3)

@@ -4,9 +4,9 @@
 says_in_a_line() { tr -s ' \n' '  ' <out >joined && says joined "$1"; }
 
 expect 0 "an open ranking" "$NINES" compare camunda-three-zones camunda-two-regions-failover --method exact
-says_in_a_line "The ranking is open: camunda-three-zones is down less in"
+says_in_a_line "The ranking is open: 3 zones is down less in"
 says_in_a_line "What decides is the rate of region outages"
-expect 0 "a certain ranking" "$NINES" compare camunda-single-node camunda-three-zones --replications 200
+expect 0 "a certain ranking" "$NINES" compare camunda-single-node camunda-three-zones --replications 200 --full
 says_in_a_line "The ranking is certain: camunda-three-zones is down less in"
 
 expect 0 "explain" "$NINES" explain camunda-single-zone

@@ -129,27 +129,32 @@ class Choices(Commands):
         self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +roughly from network cuts between regions 9\d %")
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
-        said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3")
+        said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
+        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone is 3 replicas, 3 zones")
         self.assertRegex(plain(said), r"Best design .*but it is less safe than replicas 3, zones 3: if a zone is destroyed.*if a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
         self.assertRegex(said, r"(?m)^ +3 +3 +shortlist +✓ met")
 
     def test_the_best_design_under_conditions_says_what_it_gives_up(self):
-        said = self.nines("sweep camunda-three-zones --vary zones=1,3 --vary load=50/s,100/s -o s.html")
+        said = self.nines("sweep camunda-three-zones --vary zones=1,3 --vary load=50/s,100/s --section scorecard -o s.html")
         gives_up = "but at load 50/s, zones 1 is less safe than zones 3: if a zone is destroyed"
         self.assertIn("Choice zones 1 under all conditions; " + gives_up, plain(said))
+        self.assertEqual(re.findall(r"(?m)^> (\d) +(\d+)/s ", said), [("1", "50"), ("1", "100")], said)
         self.assertEqual(len(re.findall(r"(?m)^ +1 +\d+/s +best +zones 3 ", said)), 2, said)
         self.assertIn(gives_up[4:], page_data(self.folder / "s.html")["designs"]["gives_up"])
 
     def test_an_advice_has_the_same_rows_with_helm(self):
         call = "advise --region frankfurt --load 20,000/day --tasks 10 --data-in eu --machine m6g.large --only regions=1"
-        labels = ["Verdict", "Cost", "Availability", "Requests", "Quorum loss", "Throughput", "Data loss"]
+        labels = ["Verdict", "Cost", "Availability", "Next step", "Worst case", "Assumed"]
         for said in self.nines(call), self.nines(call + " --helm values.yaml"):
-            self.assertEqual([label for label, _ in terminal_cells(said) if label in labels], labels, said)
+            board, _, lines = said.partition("✗ stays down")
+            self.assertRegex(board, "Cost +Downtime +Quorum loss +Throughput")
+            self.assertEqual([label for label, _ in terminal_cells(lines) if label in labels], labels, said)
 
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
-        self.assertRegex(said, r"(?m)^ +5 replicas .*✓ met, safer")
+        self.assertRegex(said, r"(?m)^5 replicas: .* more than 3 zones\. It loses its quorum once in \d+ years instead of")
+        self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]
         self.assertEqual({card["tolerates"] for card in cards if card["zone"] != "not recorded"}, {"1 failed member", "2 failed members"})
@@ -161,8 +166,8 @@ class Choices(Commands):
 
     def test_the_default_timeout_stays_unless_the_gain_matters(self):
         call = "sweep sites.yaml --vary election-timeout=250ms,1s"
-        self.assertRegex(self.nines(call), "Best design +election-timeout 1s: the default")
-        self.assertRegex(self.nines(call, "--set", "faults.broker-crash.rate=2000/year"), "Best design +election-timeout 250ms")
+        self.assertRegex(self.nines(call), r"Recommended: election-timeout 1s\.\s.* the default")
+        self.assertRegex(self.nines(call, "--set", "faults.broker-crash.rate=2000/year"), "Recommended: election-timeout 250ms")
 
     def test_impacts_work_in_expectations_and_in_the_gate(self):
         call, line = "run camunda-three-zones --method exact", "expect=[impact.zone-outage.seconds <= 2min, impact.zone-outage.share <= 50%]"

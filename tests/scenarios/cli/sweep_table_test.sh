@@ -5,10 +5,18 @@
 seed=${NINES_TEST_SEED:-1}
 
 has_row() { grep -Eq -- "^ +$1\$" out || fail "no row matches: $1"; }
+# A row of the board may begin with the marker of a named design, or with the letter of a remark.
+on_board() { grep -Eq -- "^$1\$" out || fail "no row of the board matches: $1"; }
 lacks() { ! grep -qF -- "$1" out || fail "the answer says '$1'"; }
 
 expect 0 "one design is enough" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q
 [ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the answer is wider than 80 columns"
+on_board '> 3 +3 +a +[0-9]+ .*'
+on_board '> 3 +3 +all +[0-9]+ .*'
+letter=$(sed -n 's/^\([a-z]\) 1  *1  *a .*/\1/p' out)
+on_board "$letter ✗ cannot work: too small for its load"
+expect 0 "the table of the scorecards" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q --section scorecard
+[ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the scorecards are wider than 80 columns"
 has_row 'brokers +replicas +zones +Choice +Cost .*'
 has_row '3 +3 +a +best +[0-9]+ USD .*'
 has_row '3 +3 +all +shortlist +[0-9]+ USD .*'
@@ -29,7 +37,9 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q -o timers.h5 -o timers.csv
+expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q --section scorecard -o timers.h5 -o timers.csv
+on_board '[a-z] ✗ cannot work: unstable'
+on_board '> election timeout 5s .*'
 says out p99
 has_row '200ms .*\(unstable\)[ -]*'
 has_row '500ms +✗ not supported .*'
@@ -50,7 +60,7 @@ grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the fil
 expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
 says timers.html "can fire without any fault"
 expect 0 "an unstable point does not take the time of the others" \
-  "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q
+  "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q --section scorecard
 has_row '200ms .*\(unstable\)[ -]*'
 has_row '5s .* 99\.9.*'
 expect 7 "no design has figures" "$NINES" sweep timers.yaml --method exact -q --only electionTimeout=200ms --pass any --write none.yaml
@@ -85,7 +95,9 @@ says out "nines merge jobs.h5 --pass any"
 # A design that needs a simulation is a row too.
 cp small.yaml spares.yaml
 echo 'sweep: {axes: {faults.node-loss.repair: [itself, {spares: 1, delivery: 10days}]}}' >>spares.yaml
-expect 7 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q
+expect 7 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q --section scorecard
+on_board '[a-z] no figures'
+says out "simulate instead"
 says out "not solved"
 
 # Of two clusters, the table shows the one that the axis changes, although the other one is down more.
@@ -96,7 +108,7 @@ clusters:
   tests: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 3, replication: 1, load: none}
 sweep: {axes: {clusters.orders.replication: [1, 3]}}
 YAML
-expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q -o both.html
+expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q --section scorecard -o both.html
 has_row '1 +99\.9[0-8].*'
 has_row '3 +99\.999.*'
 says out "those of cluster orders"

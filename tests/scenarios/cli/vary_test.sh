@@ -6,7 +6,7 @@ has_points() { [ "$(sed 's/^[0-9]*  //' out | tr '\n' ';')" = "$1" ] || fail "th
 
 expect 0 "three members or five" "$NINES" sweep etcd-three-zones --vary members=3,5 -o members.csv
 says out "members"
-says out "--method simulate"
+says out "2 designs, computed analytically"
 swept=$(sed -n 's/^1,5,cost.month,\([^,]*\),.*/\1/p' members.csv)
 [ -n "$swept" ] || fail "the result has no cost of five members"
 for design in "etcd-three-zones --set members=5" etcd-five-nodes; do
@@ -70,7 +70,7 @@ cmp -s whole.csv parts.csv || fail "the shards give another result"
 expect 0 "submit" "$NINES" submit "$@" -o big.h5 --engine slurm --shards 2
 says out "--vary replicas=1,3"
 expect 0 "replications ask for a simulation" "$NINES" sweep small.yaml --vary replicas=1,3 --replications 4
-says out "Simulated"
+says out "2 designs, simulated"
 
 printf 'orchestration: {clusterSize: "3", partitionCount: "3", replicationFactor: "3"}\n' >values.yaml
 expect 0 "Helm values" "$NINES" sweep values.yaml --region frankfurt --load 20k/day --set "expect=uptime.all >= 99%" --vary zones=2,3 --only zones=2 -o from.h5 --write two.yaml

@@ -115,8 +115,8 @@ class Scope(unittest.TestCase):
             self.assertRegex(said, r"together they miss it.* Verdict ✓ met by each cluster alone: [^A]* Availability 99.90\d % for both")
         self.assertNotIn("together", self.nines("run two.yaml --set 'expect=[uptime.all >= 99.8%]'" + EXACT))
         self.assertNotIn("met by each", self.nines("run two.yaml --set 'expect=[a.uptime.all >= 99.93%]'" + EXACT))
-        for line in ("run two.yaml one.yaml", "sweep two.yaml --vary topology.nodePools.pool.nodes=3,4", "compare two.yaml two.yaml"):
-            self.assertRegex(self.nines(line + EXACT), r"99.90\d %")
+        for line in ("run two.yaml one.yaml --full", "sweep two.yaml --vary topology.nodePools.pool.nodes=3,4 --full", "compare two.yaml two.yaml"):
+            self.assertRegex(self.nines(line + EXACT), r"each figure is that of the worst one.* 99.90\d %")
 
     def test_the_mean_partition_is_given_where_it_is_down_far_less(self):
         for line in ("run free.yaml", "run free.yaml free.yaml", "sweep free.yaml --vary zones=1,3", "compare free.yaml free.yaml"):

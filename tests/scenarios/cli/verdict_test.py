@@ -99,12 +99,12 @@ class Verdicts(unittest.TestCase):
         self.assertEqual(text.count("Write"), 2)
 
     def test_the_terminal_and_the_paper_recommend_the_same_design(self):
-        text = self.text("compare cold.yaml warm.yaml two.yaml --method exact -o c.html", more=("--title", "Our plan", "--author", "Ada"))
-        self.assertIn("Recommended: warm.yaml.", text)
+        text = self.text("compare cold.yaml warm.yaml two.yaml --method exact --full -o c.html", more=("--title", "Our plan", "--author", "Ada"))
+        self.assertRegex(text, r"Recommended: warm\.yaml, for .* cold\.yaml, costs \S+ USD less, but is ruled out")
         self.assertRegex(text, "Worth it.* no: it is ruled")
         self.assertIn("the cheapest; but it is less safe than two.yaml: if a region is destroyed, it loses up to 11 min of data instead of none", text)
         page = (self.folder / "c.html").read_text()
-        for words in ("Recommended: 3 zones, warm standby", "Camunda 8.9", "Region eu-west-3", "Our plan", "Ada"):
+        for words in ("Recommended: warm.yaml, for", "3 zones, warm standby (warm.yaml)", "Camunda 8.9", "Region eu-west-3", "Our plan", "Ada"):
             self.assertIn(words, page)
 
     def test_a_restore_grows_with_the_history_and_shrinks_with_nodes(self):

@@ -11,6 +11,8 @@ from collections.abc import Iterator
 
 NINES = os.environ["NINES"]
 INTERRUPTED = 6
+# The board has figures for the first design, and none for the second.
+ONE_ROW_OF_TWO = r"> election-timeout 1s +516 +\d+ +\d+ years .*\na +election-timeout \w+( +-){7}\s+a no figures"
 
 
 class Terminal:
@@ -62,7 +64,7 @@ class Waits(unittest.TestCase):
     def test_a_stopped_sweep_prints_the_rows_that_it_has(self) -> None:
         with started("sweep etcd-three-zones --vary election-timeout=1s,5min") as terminal:
             self.assertEqual(terminal.interrupt_after("1 of 2 points"), INTERRUPTED)
-        self.assertRegex(terminal.shown, r"Availability +99\.9\d+ % +-")
+        self.assertRegex(terminal.shown, ONE_ROW_OF_TWO)
         self.assertIn("some points have no figures", terminal.shown)
 
     def test_a_stopped_advice_says_so_and_writes_no_file(self) -> None:
@@ -75,7 +77,7 @@ class Waits(unittest.TestCase):
     def test_a_timeout_that_outlasts_the_sampled_faults_gets_a_reason(self) -> None:
         words = "sweep etcd-three-zones --vary election-timeout=1s,1h".split()
         answer = subprocess.run([NINES, *words], capture_output=True, text=True).stdout
-        self.assertRegex(answer, r"Availability +99\.9\d+ % +-")
+        self.assertRegex(answer, ONE_ROW_OF_TWO)
         self.assertIn("election timeout above 5 min", " ".join(answer.split()))
 
 

@@ -34,10 +34,11 @@ CASES: list[tuple[str, list[str], list[str]]] = [
     ("explain camunda-three-regions --full", ["Availability", "Requests fail", "Downtime", "Weak point"], ["it stops if any two of the three zones fail"]),
     ("incident camunda-three-zones --load 10/s --full", ["Completed", "Errors", "Outage", "Latency"], ["for 3 min 20 s", "time out"]),
     ("cost camunda-eks", ["Platform", "Machines", "Not included"], []),
-    ("advise --region us-east-1 --profile etcd-3.5 --machine m6i.large --only regions=1 --only copies=3", ["Cost", "Availability", "Throughput"], []),
+    ("advise --region us-east-1 --profile etcd-3.5 --machine m6i.large --only regions=1 --only copies=3", ["Verdict", "Cost", "Availability"],
+     ["Cost Downtime Quorum loss Throughput"]),
     (WORTH + "50000_USD/h --full", [*RUN_LABELS[:9], "Zone fails", "Total a year"],
      ["Recommended: camunda-three-zones", "Failed requests cost 50,000 USD an hour, around the clock"]),
-    (WORTH + "500_USD/h", [], ["Recommended: camunda-single-zone", "Failed requests cost 500 USD an hour"]),
+    (WORTH + "500_USD/h", [], ["Lowest yearly total: 1 zone (camunda-single-zone)", "Failed requests cost 500 USD an hour"]),
     (f"compare camunda-three-zones camunda-single-zone {EXACT} --gate", [], ["Failed: downtime rises from "]),
 ]
 

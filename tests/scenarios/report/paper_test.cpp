@@ -56,7 +56,7 @@ TEST_F(ComparisonPaper, RecommendsTheCheapestDesignThatMeetsItsExpectations) {
   add("best", 900, 10, four_nines);
   add("enough", 300, 40, four_nines);
   const Paper made = paper();
-  EXPECT_EQ(made.headline, "Recommended: enough");
+  EXPECT_EQ(made.headline, "Recommended: enough, for 300 USD a month");
   EXPECT_THAT(made.options, ElementsAre("enough", "best", "weak"));
   EXPECT_EQ(made.first, 2U);
   EXPECT_THAT(made.figures.front().cells.back().note, HasSubstr("misses an availability of at least 99.99 % by 7.5 h a year"));
@@ -65,14 +65,14 @@ TEST_F(ComparisonPaper, RecommendsTheCheapestDesignThatMeetsItsExpectations) {
 TEST_F(ComparisonPaper, JudgesADesignWithoutExpectationsByThoseOfAnother) {
   add("silent", 100, 500);
   add("strict", 300, 40, four_nines);
-  EXPECT_EQ(paper().headline, "Recommended: strict");
+  EXPECT_EQ(paper().headline, "Recommended: strict, for 300 USD a month");
   EXPECT_THAT(paper().notes, ElementsAre("The requirements of strict are also applied to silent."));
 }
 
 TEST_F(ComparisonPaper, RecommendsNoDesignThatIsTooSmall) {
   add("small", 100, 10, four_nines).alarms.push_back({analysis::Alarm::Kind::too_small, "", "It is too small."});
   add("large", 300, 40, four_nines);
-  EXPECT_EQ(paper().headline, "Recommended: large");
+  EXPECT_EQ(paper().headline, "Recommended: large, for 300 USD a month");
 }
 
 TEST_F(ComparisonPaper, RecommendsNothingIfAllDesignsMiss) {
@@ -85,9 +85,10 @@ TEST_F(ComparisonPaper, RecommendsNothingIfAllDesignsMiss) {
 TEST_F(ComparisonPaper, LeavesATradeOffToTheReaderIfNothingIsExpected) {
   add("cheap", 100, 500);
   add("good", 300, 40);
-  EXPECT_EQ(paper().headline, "Most available: good");
+  EXPECT_EQ(paper().headline, "Cheapest: cheap, for 100 USD a month");
+  EXPECT_EQ(paper().sentences.back(), "The rest of this paper describes good, which has the least downtime.");
   add("both", 50, 30);
-  EXPECT_EQ(paper().headline, "Recommended: both");
+  EXPECT_EQ(paper().headline, "Cheapest: both, for 50 USD a month");
 }
 
 TEST_F(ComparisonPaper, WarnsIfTheFirstBillCoversLess) {

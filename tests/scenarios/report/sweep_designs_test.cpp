@@ -52,9 +52,9 @@ TEST(SweepDesigns, APageOfAHugeSweepKeepsTheFrontierAndCountsAllPoints) {
   });
   EXPECT_EQ(designs.all.size(), most_designs);
   EXPECT_EQ(designs.counts.all, 3000U);
-  EXPECT_EQ(designs.counts.frontier, 30U);
+  EXPECT_EQ(designs.counts.frontier, 10U) << "the other twenty miss the expectation";
   EXPECT_EQ(designs.counts.passed, 10U);
-  EXPECT_EQ(std::count_if(designs.all.begin(), designs.all.end(), [](const DesignRow& row) { return !row.is_beaten; }), 30);
+  EXPECT_EQ(std::count_if(designs.all.begin(), designs.all.end(), [](const DesignRow& row) { return !row.is_beaten; }), 10);
   EXPECT_EQ(designs.all.at(designs.chosen.value()).point, 2000U);
   EXPECT_EQ(designs.all.back().point, 2999U) << "the sample reaches the most expensive design";
 }
@@ -66,7 +66,7 @@ TEST(SweepDesigns, NoFailureRateIsRecommended) {
   EXPECT_FALSE(designs.chosen);
   std::vector<std::uint64_t> best;
   for (const DesignRow& row : designs.all) {
-    EXPECT_FALSE(row.is_beaten) << "a design is not beaten by itself under a lower rate";
+    EXPECT_EQ(row.is_beaten, row.point == 2) << "that one is ruled out, and none is beaten by itself under a lower rate";
     if (row.is_best) best.push_back(row.point);
   }
   EXPECT_EQ(best, (std::vector<std::uint64_t>{0, 3}));

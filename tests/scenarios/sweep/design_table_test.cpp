@@ -86,7 +86,7 @@ TEST(DesignTable, MarksTheShortlistAndTheBestDesign) {
   EXPECT_EQ(swept.column("partitions"), (Texts{"2", "3", "4", "1"}));
   EXPECT_EQ(swept.column("Verdict"), (Texts{"✗ not met", "✓ met", "? undecided", "✓ met"}));
   EXPECT_EQ(swept.column("Choice"), (Texts{"", "best", "", "shortlist"}));
-  EXPECT_TRUE(swept.overview().is_on_frontier(1)) << "the frontier also has designs that are ruled out";
+  EXPECT_FALSE(swept.overview().is_on_frontier(1)) << "it is the cheapest, but it is ruled out";
   EXPECT_EQ(swept.column("partitions", {.sort = "downtime"}), (Texts{"1", "3", "4", "2"}));
   EXPECT_EQ(swept.column("partitions", {.sort = "partitions:desc"}), (Texts{"4", "3", "2", "1"}));
 }
