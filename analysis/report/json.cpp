@@ -131,7 +131,6 @@ std::string json(const Book& book) {
   }
   all.update(Json{{"title", book.title}, {"headline", book.headline}, {"notes", book.notes}});
   if (!answer.empty()) all["answer"] = answer;
-  if (book.answer.board) all["board"] = Json::parse(board::json(*book.answer.board));
   if (!book.version.empty()) {
     all["version"] = book.version;
     all["build"] = book.build;
@@ -146,6 +145,7 @@ std::string json(const Book& book) {
     all["evaluations"].back()["scorecard"] = sheet_json(scorecard_sheet(scorecard_of({&design.metrics, design.verdict.value_or(DesignVerdict{})})));
   }
   for (const Sheet& sheet : book.sheets) all[sheet.key] = sheet_json(sheet);
+  if (book.answer.board) all["board"] = Json::parse(board::json(*book.answer.board));
   return all.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

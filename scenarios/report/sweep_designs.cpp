@@ -210,8 +210,11 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
     designs.answer = *advice->answer;
   else if (size > 0)
     designs.answer = overview.book(designs.name).answer;
-  if (!advice && size > 0)
-    designs.answer.board = std::make_shared<const analysis::board::Board>(sweep_board(space, overview, rows, rows_beside_a_chart));
+  if (!advice && size > 0) {
+    analysis::board::Board board = sweep_board(space, overview, rows, rows_beside_a_chart);
+    for (analysis::board::Row& row : board.rows) row.metrics.clear();  // A page draws only the cells.
+    designs.answer.board = std::make_shared<const analysis::board::Board>(std::move(board));
+  }
   // Without conditions, the table of the answer would repeat that of the page.
   if (has_conditions && !advice) designs.answer.table = design_table(space, overview, rows, {});
 

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/report/words.hpp"
+#include "analysis/report/board/views.hpp"
 #include "analysis/stats/known_metrics.hpp"
 
 namespace nines::scenarios {
@@ -81,8 +81,8 @@ AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesi
     if (other != at && rank(other) < rank(best)) best = other;
 
   const auto [from, to] = pair_with(best);
-  std::string words = analysis::capitalized(exchange_said(*from, *to)) + ": " + effect_said(*from, *to, varied);
-  if (to->is_ruled_out() && !from->is_ruled_out()) words += " (" + objection_to(*to) + ')';
+  std::string words = analysis::board::as_opening(exchange_said(*from, *to)) + ": " + effect_said(*from, *to, varied);
+  if (to->is_ruled_out()) words += " (" + objection_to(*to) + ')';
   words += '.' + held_back_said(*from, *to);
   return {std::move(words), from == &anchor ? to : from, spread_of(line)};
 }

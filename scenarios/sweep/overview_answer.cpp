@@ -268,8 +268,10 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
     std::string text = fmt::format("With {}: {}", place, fmt::join(own, " "));
     if (others > 0)
       text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
+    // A board says why a design is ruled out, but not why it has no figures.
+    const auto topic = alarm.kind == analysis::Alarm::Kind::unsolved ? analysis::AnswerLine::Topic::other : analysis::AnswerLine::Topic::other_design;
     if (pick_)
-      answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open, analysis::AnswerLine::Topic::other_design});
+      answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open, topic});
     else
       answer.alarms.push_back(std::move(text));
   }

@@ -95,6 +95,8 @@ class SweepBoard {
     analysis::board::Board board = board_of(question);
     for (const AxisEffect& effect : effects)
       if (!effect.words.empty()) board.effects.push_back(effect.words);
+    if (std::ranges::count_if(effects, [](const AxisEffect& one) { return one.partner != nullptr; }) > 1)
+      board.effects.push_back("In these changes, the other axes are held at " + read_.at(anchor).label + '.');
     if (const auto main = std::ranges::max_element(effects, {}, &AxisEffect::weight); main != effects.end())
       board.main_axis = static_cast<std::size_t>(main - effects.begin());
     add_notes(board);
@@ -224,7 +226,7 @@ class SweepBoard {
     return question;
   }
 
-  // "Of 54 combinations, 20 are impossible, 9 are not supported and 3 cannot work."
+  // "There are 54 combinations, of which 20 are impossible, 9 are not supported and 3 cannot work."
   std::string counts_said() const {
     using Kind = analysis::DesignVerdict::Kind;
     const std::uint64_t all = space_.points() / repeats_;
@@ -238,7 +240,7 @@ class SweepBoard {
     add(count_of(Kind::cannot_work), "cannot work", "cannot work");
     // The rows of a small sweep say it themselves.
     if (parts.empty() || (all == designs_ && designs_ <= most_rows_)) return {};
-    return fmt::format("Of {} combinations, {}.", analysis::grouped(all), analysis::listed(parts));
+    return fmt::format("There are {} combinations, of which {}.", analysis::grouped(all), analysis::listed(parts));
   }
 
   void add_notes(analysis::board::Board& board) const {

@@ -48,7 +48,7 @@ function changed(name, copy, change) {
 // The page has the terminal's columns. The cheapest design has one zone, so the headline names another one too.
 async function check_scorecard(page, printed) {
   await shows(page, 'header p', /^A zone outage stops it for [\d.]+ h\. The cheapest that survives a zone is .* for \d+ USD more\.$/);
-  const cells = await page.$$eval('#designs table', tables =>
+  const cells = await page.$$eval('#designs :is(.scores, .design-losses) table', tables =>
     tables.flatMap(table => [...table.querySelectorAll('th button')].map((title, i) => [title.textContent, table.querySelector('tr.chosen').cells[i].textContent])),
   );
   const best = new Map(cells.map(([title, text]) => [title, text.replaceAll('\u00a0', ' ')])),

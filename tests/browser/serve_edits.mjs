@@ -79,7 +79,7 @@ await check_accessibility(page);
 await done(button('Open').click());
 await shows(page, '#design h1', /3 brokers in 2 zones/);
 await shows(page, '#design .verdict.undecided', /^[^✓✗?]+$/);
-await has_loss(/^zone [\d.]+ years all for [\d.]+ h /);
+await has_loss(/^zone [\d.]+ years ✗ all for [\d.]+ h /);
 await shows(page, '.tiles .note', /10 needed \(assumed\)/);
 check(!(await page.evaluate(() => JSON.stringify(sessionStorage))).includes('hunter2'), 'the browser keeps a secret');
 

@@ -68,7 +68,7 @@ async function helm_values(page, user) {
   await apply_first_change(page);
   await shows(page, '.tiles .change', /^\d+ USD more$/); // Disks without a price would be the cheapest.
   await user.fill('#design', {'Name of this design': 'Larger disks'});
-  await ends_well(page, user, /^Recommended/);
+  await ends_well(page, user, /^Cheapest that works: Larger disks/);
   is(page, await texts(page, '.compared .board .label'), ['What I have', 'Larger disks'], 'the candidates');
   await shows(page, '.compared summary', /^\d+ figures are the same for all$/);
   await shows(page, '.compared tr', /^Verdict✗.*IOPS/, /^Zone fails/);
@@ -84,7 +84,7 @@ async function strimzi(page, user) {
   await user.fill('.sidebar > .fields', {'Minimum in sync': '2', 'Zones in each': '3'});
   await shows(page, '.losses .was.good', /was all, no backup/);
   await shows(page, '.tiles .change', /^was 0 MB\/s/);
-  await ends_well(page, user, /^(Recommended|Most available)/);
+  await ends_well(page, user, /^Cheapest: What I have/);
 }
 
 async function kafka(page, user) {
@@ -112,7 +112,7 @@ async function own_against_advice(page, user) {
   await paper_of(page, 'compare');
   await user.press('Advice');
   await ends_well(page, user, /^Recommended/);
-  is(page, await texts(page, '.compared thead th'), ['My design', 'Advice'], 'the candidates');
+  is(page, await texts(page, '.compared .board .label'), ['My design', 'Advice'], 'the candidates');
   await shows(page, '.compared tr', /^Cost[^U]* EUR[^U]* EUR/);
 }
 

@@ -28,7 +28,7 @@ const asks_before_closing = page => page.evaluate(() => !dispatchEvent(new Event
 const saved_work = async page => readFileSync(await saved_file(page, folder, () => user_of(page).press('Save all')), 'utf8');
 async function figures(page) {
   await user_of(page).tab('Compare');
-  await page.locator('.compared table').waitFor();
+  await page.locator('.compared .board table').waitFor();
   return texts(page, '.compared table, .tiles, .assumptions summary, .pinning, #design .losses');
 }
 
@@ -48,7 +48,7 @@ await user.fill('#design', {'Name of this design': '<b>Patient</b>'});
 await user.tab('Advise');
 await user.fill('#advise', {'Growth in a year': '40%'});
 const before = await figures(page);
-is(page, await texts(page, '.compared thead th'), ['What I have', '<b>Patient</b>'], 'the candidates');
+is(page, await texts(page, '.compared .board .label'), ['What I have', '<b>Patient</b>'], 'the candidates');
 is(page, await asks_before_closing(page), true, 'the question before saving');
 const work = await saved_work(page);
 is(page, await asks_before_closing(page), false, 'the question after saving');
@@ -89,7 +89,7 @@ is(other, await saved_work(other), work, 'the work after bad files');
 
 // Unsaved work is replaced only with consent. Playwright declines.
 await user_of(other).fill('#compare', {'Name of design B': 'What I have'});
-is(other, await texts(other, '.compared thead th'), ['What I have', 'What I have 2'], 'a name that is taken');
+is(other, await texts(other, '.compared .board .label'), ['What I have', 'What I have 2'], 'a name that is taken');
 await choose(other, work);
 await shows(other, '#refusal p', /kept your unsaved work/);
 

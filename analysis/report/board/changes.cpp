@@ -58,30 +58,32 @@ class Changes {
     add_time(named::latency_p99, {"p99 latency", "has a p99 latency of"}, {0.2, 0.002});
     if (std::ranges::count(varied, named::failover_p99) > 0)
       add_time(named::failover_p99, {"p99 failover time", "fails over within"}, {0.1, 0});
-    if (std::ranges::count(varied, named::rto) > 0)
+    if (std::ranges::count(varied, named::rto) > 0 ||
+        std::ranges::count(to.targets, named::rto, &Target::metric) > 0)
       add_time(named::rto, {"RTO", "recovers from a disaster in"}, {0.2, 0});
     std::ranges::stable_sort(all_, std::greater(), &Change::weight);
   }
 
-  // The largest gain or loss. If that is about what is survived, the largest of a figure follows.
+  // The largest gain. If that is about what is survived, the largest gain in a figure follows.
   std::vector<Change> gains() const {
-    return first_of([](const Change& one) { return one.is_gain; });
-  }
-  std::vector<Change> losses() const {
-    return first_of([](const Change& one) { return !one.is_gain; });
-  }
-
- private:
-  template <class Is>
-  std::vector<Change> first_of(const Is& is_wanted) const {
     std::vector<Change> found;
     for (const Change& one : all_)
-      if (is_wanted(one) &&
+      if (one.is_gain &&
           (found.empty() || (found.back().weight >= weight_of_data && one.weight < weight_of_data)))
         found.push_back(one);
     return found;
   }
 
+  // The two largest losses. Only one of them is about what is survived.
+  std::vector<Change> losses() const {
+    std::vector<Change> found;
+    for (const Change& one : all_)
+      if (!one.is_gain && (found.empty() || (found.size() == 1 && one.weight < weight_of_data)))
+        found.push_back(one);
+    return found;
+  }
+
+ private:
   // 2 if it survives, 1 if it recovers, and 0 if it stays down.
   static int resilience(const LossOutcome& loss) {
     return survives(loss) ? 2 : mark_of(loss) == FailureMark::down ? 0 : 1;
@@ -91,9 +93,10 @@ class Changes {
     const std::optional<LossOutcome>&was = from_.loss(kind), &is = to_.loss(kind);
     if (!was || !is || resilience(*was) == resilience(*is)) return;
     const bool is_gain = resilience(*is) > resilience(*was);
-    const char* verb = !is_gain        ? "does not survive a "
-                       : survives(*is) ? "survives a "
-                                       : "recovers from a lost ";
+    const char* verb = resilience(*is) == 2   ? "survives a "
+                       : resilience(*is) == 0 ? "does not survive a "
+                       : is_gain              ? "recovers from a lost "
+                                              : "only recovers from a lost ";
     const std::string words = verb + place_called(kind, to_);
     // A gain counts more for a larger place, and a loss for a smaller one, which fails more often.
     all_.push_back(
@@ -143,15 +146,18 @@ class Changes {
     if (before.ends_with(unit) && is > 1e-6) before.resize(before.size() - unit.size());
     all_.push_back({is < was, log_ratio(was, is) / 2,
                     fmt::format("quorum loss once in {}, not {}", now, before),
-                    fmt::format("loses its quorum once in {} instead of {}", now, before)});
+                    fmt::format("loses its quorum {} often (once in {} instead of {})",
+                                is < was ? "less" : "more", now, before)});
   }
 
   void add_throughput() {
     const auto was = from_.value(named::throughput_healthy), is = to_.value(named::throughput_healthy);
     if (!was || !is || *was <= 0 || !Margin{0.05, 0}.is_exceeded(*was, *is)) return;
+    const double ratio = *is / *was;
     const std::string by =
-        fmt::format("{:.0f} % {}", 100 * std::fabs(*is / *was - 1), *is > *was ? "more" : "less");
-    all_.push_back({*is > *was, log_ratio(*was, *is), by + " throughput", "sustains " + by + " load"});
+        ratio >= 3 ? said(ratio) + " times the"
+                   : fmt::format("{:.0f} % {}", 100 * std::fabs(ratio - 1), ratio > 1 ? "more" : "less");
+    all_.push_back({ratio > 1, log_ratio(*was, *is), by + " throughput", "sustains " + by + " load"});
   }
 
   struct Wording {

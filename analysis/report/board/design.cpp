@@ -8,6 +8,7 @@
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/stats/extrapolation.hpp"
 #include "analysis/stats/known_metrics.hpp"
 
 namespace nines::analysis::board {
@@ -84,6 +85,10 @@ Design design_of(const std::string& name, const ScoredDesign& scored, const Term
   for (const Target& target : terms.targets) keep_metric(scored, target.metric, scored.cluster, design);
   for (const std::string& metric : varied) keep_metric(scored, metric, scored.cluster, design);
   design.command_bytes = command_bytes_in(design.metrics, "");
+  keep_metric(scored, named::throughput_measured, scored.cluster, design);
+  if (const Metric* healthy = design.find(named::throughput_healthy);
+      healthy != nullptr && is_beyond_measured(*healthy, design.metrics).value_or(false))
+    design.tested_per_s = measured_for(*healthy, design.metrics);
   for (const ScoreRow& row : score_rows())
     if (row.loss)
       design.losses.at(static_cast<std::size_t>(row.loss->kind)) =

@@ -59,6 +59,8 @@ struct Design : Terms {
   double command_bytes = 0;
   std::optional<double>
       brokers_per_s{};  // What the brokers alone sustain, if an assumed storage limits them.
+  std::optional<double>
+      tested_per_s{};  // The most that a load test has reached, if its throughput is higher.
 
   const Metric* find(std::string_view metric) const { return analysis::find(metrics, metric); }
   std::optional<double> value(std::string_view metric) const;

@@ -62,7 +62,7 @@ class Headline {
     const auto rank = [&](const Design& one) {
       return std::tuple(has_prices_ ? price_of(one).value_or(HUGE_VAL) : 0,
                         do_prices_differ_ && !one.survives_zone(),
-                        one.value(named::downtime).value_or(HUGE_VAL));
+                        as_printed(one.value(named::downtime).value_or(HUGE_VAL)), one.point);
     };
     const Design* best = nullptr;
     for (const Design& one : question_.designs)
@@ -120,18 +120,24 @@ class Headline {
   // Without requirements and without a difference in price, only the downtime tells the designs apart.
   void put_least_downtime() {
     const Design& first = *named_.first;
-    const auto is_worse = [&](const Design& other) {
-      return is_possible(other) && is_down_less(first, other);
-    };
-    if (std::ranges::any_of(question_.designs, is_worse)) {
-      named_.standing = "Least downtime";
-      board_.headline = fmt::format("{}: {}, with {} min a year", named_.standing, called(first),
-                                    said(first.value(named::downtime).value_or(0)));
+    const auto is_rival = [&](const Design& other) { return &other != &first && is_possible(other); };
+    const auto is_tied = [&](const Design& other) { return is_rival(other) && !is_down_less(first, other); };
+    const auto rivals = std::ranges::count_if(question_.designs, is_rival),
+               ties = std::ranges::count_if(question_.designs, is_tied);
+    if (rivals > 0 && ties == rivals) {
+      board_.headline = "The downtimes of the designs cannot be told apart within their uncertainty";
     } else {
-      board_.headline = "No design is measurably down less than the others";
+      named_.standing = rivals > 0 ? "Least downtime" : "Only choice";
+      board_.headline =
+          fmt::format("{}: {}, with {} min {}a year", named_.standing, called(first),
+                      said(first.value(named::downtime).value_or(0)), rivals > 0 ? "" : "of downtime ");
+      if (ties > 0)
+        board_.sentences.emplace_back("At least one other design is as good within the uncertainty.");
     }
-    if (has_prices_)
-      board_.sentences.push_back("Each design costs " + money(price_of(first).value_or(0)) + " a month.");
+    if (rivals == 0) return;
+    board_.sentences.push_back(has_prices_
+                                   ? "Each design costs " + money(price_of(first).value_or(0)) + " a month."
+                                   : "The designs have no prices that can be compared.");
   }
 
   void put_fragility() {
@@ -143,11 +149,15 @@ class Headline {
       sentences.push_back(fmt::format("Chance decides whether {} survives a {}.", it, zone));
     else if (mark_of(loss) == FailureMark::down)
       sentences.push_back(fmt::format("A {} outage stops {} for {}.", zone, it, time_said(loss.seconds)));
+    else if (stays_overloaded(loss))
+      sentences.push_back(fmt::format("During a {} outage, {} cannot sustain its load.", zone, it));
     else
       sentences.push_back(fmt::format("After a {} outage, {} needs a manual step or loses data.", zone, it));
     if (named_.safer == nullptr) {
-      const bool has_one = std::ranges::any_of(question_.designs, &Design::survives_zone);
-      sentences.push_back(fmt::format("No design {} survives a {}.", has_one ? "that fits" : "here", zone));
+      const bool may_have_one =
+          question_.others > 0 || std::ranges::any_of(question_.designs, &Design::survives_zone);
+      const char* which = !may_have_one ? "here" : board_.is_judged ? "that fits" : "that works";
+      sentences.push_back(fmt::format("No design {} survives a {}.", which, zone));
       return;
     }
     const double more = price_of(*named_.safer).value_or(0) - price_of(first).value_or(0);

@@ -90,7 +90,8 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "{} errors and bugs cause {} min of this downtime. The table leaves out their {} quorum losses a year.",
+      "{} errors and bugs cause {} min of this downtime. The table leaves out their quorum losses ({} a "
+      "year).",
       is_assumed ? "At assumed rates, operator" : "Operator", span_said(*minutes), span_said(*losses));
 }
 
@@ -119,8 +120,27 @@ std::string open_data_loss_note(const Shown& shown) {
   std::erase_if(worst, [&](const Design* one) {
     return worst_rate(one) <= 0 || frequency_said(worst_rate(one)) != frequency_said(most);
   });
-  return fmt::format("Data may be lost as often as {}{}.", frequency_said(most),
-                     designs_called(worst, shown));
+  return fmt::format("The data loss{} is uncertain, at worst {}.", designs_called(worst, shown),
+                     frequency_said(most));
+}
+
+std::string frequent_data_loss_note(const Shown& shown) {
+  constexpr double once_in_a_century = 0.01;
+  const std::string rates = by_design(shown, [](const Design& design) {
+    const double per_year = design.value(named::data_loss).value_or(0);
+    return per_year > once_in_a_century ? "once in " + interval_said(per_year) : "";
+  });
+  return rates.empty() ? "" : "Data are lost " + rates + '.';
+}
+
+std::string untested_note(const Shown& shown) {
+  const std::string limits = by_design(shown, [](const Design& design) -> std::string {
+    if (!design.tested_per_s) return {};
+    return *design.tested_per_s > 0
+               ? "untested above " + carried_said(*design.tested_per_s, design.command_bytes)
+               : "untested";
+  });
+  return limits.empty() ? "" : "The throughput is " + limits + '.';
 }
 
 std::string chance_note(const Shown& shown) {
@@ -183,9 +203,11 @@ std::vector<std::string> notes_of(const Shown& all, const Board& board) {
       systemic_note(shown, board),
       commands_note(shown),
       storage_note(shown),
+      untested_note(shown),
       chance_note(shown),
       lost_data_note(shown, LossKind::zone, LossKind::zone_destroyed),
       lost_data_note(shown, LossKind::region, LossKind::region_destroyed),
+      frequent_data_loss_note(shown),
       open_data_loss_note(shown),
       workers_note(shown),
       has_clusters ? "With several clusters, each figure is that of the worst one." : ""};

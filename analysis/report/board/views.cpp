@@ -14,18 +14,22 @@ std::string lead_of(const Board& board) {
   return lead;
 }
 
+std::string as_opening(const std::string& label) {
+  const std::size_t end = label.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
+  return end != std::string::npos && label[end] == ' ' ? capitalized(label) : label;
+}
+
 std::string step_said(const Row& row) {
-  return row.step ? (row.label.find(' ') == std::string::npos ? row.label : capitalized(row.label)) + ": " +
-                        row.step->price + " more than " + row.step->than + ". " + row.step->effect
+  return row.step ? as_opening(row.label) + ": " + row.step->price + " more than " + row.step->than + ". " +
+                        row.step->effect
                   : "";
 }
 
 std::vector<std::string> closing_notes(const Board& board) {
   std::vector<std::string> all = board.notes;
   if (board.left_out > 0)
-    all.push_back(
-        number_of(static_cast<std::size_t>(board.left_out), "more design has", "more designs have") +
-        " no row.");
+    all.push_back(number_of(static_cast<std::size_t>(board.left_out), "more design is", "more designs are") +
+                  " not shown.");
   return all;
 }
 

@@ -31,6 +31,10 @@ FailureMark mark_of(const LossOutcome& loss) {
 
 const char* symbol_of(FailureMark mark) { return std::array{"✓", "▲", "✗"}.at(static_cast<std::size_t>(mark)); }
 
-bool survives(const LossOutcome& loss) { return mark_of(loss) != FailureMark::down && loss.lost_s <= 0 && !needs_operators(loss); }
+bool stays_overloaded(const LossOutcome& loss) { return loss.is_lower_bound && is_caused_by(loss, {FailureCause::overload}); }
+
+bool survives(const LossOutcome& loss) {
+  return mark_of(loss) != FailureMark::down && loss.lost_s <= 0 && !needs_operators(loss) && !stays_overloaded(loss);
+}
 
 }  // namespace nines::analysis

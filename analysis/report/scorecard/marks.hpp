@@ -18,6 +18,8 @@ enum class FailureMark : std::uint8_t {
 FailureMark mark_of(const LossOutcome& loss);
 const char* symbol_of(FailureMark mark);
 
+bool stays_overloaded(const LossOutcome& loss);  // The servers that are left never catch up with the load.
+
 // Whether the cluster recovers by itself with all its data. After a manual step or a restore, it has only recovered.
 bool survives(const LossOutcome& loss);
 

@@ -87,6 +87,7 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   std::size_t count = 0;
   for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief))
     if (++count <= lines_up_to_availability || !whole.board || line.mark == AnswerLine::Mark::bad) lines.add(std::move(line));
+  if (whole.board) lines.add(analysis::extrapolation_line(figures), important);
   lines.add(yearly_bills_line(advice));
   const bool must_set_clients = !client_plan(advice.needs, advice.choice->design.site.regions.size()).words.empty();
   lines.add(library_line(advice), must_set_clients ? always : useful);

@@ -109,7 +109,7 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   }
   analysis::Book shown = book();
   const Overview& overview = result.overview();
-  if (arguments.write.empty() && writes_best(overview) && arguments.command == Command::sweep)
+  if (arguments.write.empty() && writes_best(overview) && overview.verdict_of_fit() == Verdict::passed && arguments.command == Command::sweep)
     shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
   if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && gates.outcome() != Verdict::passed && overview.verdict_of_fit() == Verdict::passed)
     shown.answer.next.emplace_back("Exit code 0 if one design fits: --pass any");

@@ -87,6 +87,10 @@ TEST(Marks, FollowTheCauseTheTimeAndTheLostData) {
   EXPECT_EQ(mark_of(loss(5, election, HUGE_VAL)), FailureMark::down);
   EXPECT_TRUE(survives(loss(150, keep_alive)));
   EXPECT_FALSE(survives(loss(30, failover)));
+  LossOutcome endless = loss(3600, overload);
+  EXPECT_TRUE(survives(endless));
+  endless.is_lower_bound = true;
+  EXPECT_FALSE(survives(endless));
   EXPECT_FALSE(survives(loss(5, election, 1)));
 }
 
@@ -115,10 +119,18 @@ TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
             "It saves 30 min of downtime a year, but sustains 25 % less load.");
 }
 
+TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
+  const Sample least{.name = "a", .minutes = 40, .error = 5}, tied{.name = "b", .minutes = 45, .error = 5};
+  EXPECT_THAT(board::lead_of(board_of({least, tied, {.name = "c", .minutes = 90}})),
+              HasSubstr("Least downtime: a, with 40 min a year. At least one other design is as good within the uncertainty."));
+  EXPECT_THAT(board_of({least, tied}).headline, HasSubstr("cannot be told apart"));
+  EXPECT_THAT(board_of({least, {.name = "b", .verdict = Kind::missed}}).headline, HasSubstr("Only choice: a"));
+}
+
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(alike.notes.front(), HasSubstr("20 min of this downtime. The table leaves out their 0.8 quorum losses"));
+  EXPECT_THAT(alike.notes.front(), HasSubstr("20 min of this downtime. The table leaves out their quorum losses (0.8 a year)"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

@@ -21,7 +21,7 @@ says page.html '"beyond_measured":true'
 
 expect 0 "advise" "$NINES" advise --region westeurope --load 200/s --only brokers=3 --only copies=3 --machine Standard_D8s_v5
 tr -s ' \n' ' ' <out >joined
-says joined "untested above 274/s"
+says joined "untested above 274 instances/s"
 says advice.yaml "type: premium-ssd-v2"
 
 finish

@@ -145,7 +145,7 @@ function board_figure(board) {
   const ends = board.columns.map((_, column) => bar_end(board, column)),
     /** @type {(failure: string) => HTMLElement} */
     failure_heading = failure => el('th', {scope: 'col'}, capital(failure), el('small', null, 'fails')),
-    others = board.left_out > 0 ? [`${counted(board.left_out, 'more design has', 'more designs have')} no row.`] : [];
+    others = board.left_out > 0 ? [`${counted(board.left_out, 'more design is', 'more designs are')} not shown.`] : [];
   const titles = [
     el('th', {scope: 'col'}, 'Design'),
     ...board.columns.map(board_heading),
