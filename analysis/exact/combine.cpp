@@ -9,6 +9,7 @@
 #include <boost/math/special_functions/gamma.hpp>
 
 #include "analysis/exact/detail/mode_losses.hpp"
+#include "analysis/exact/only_bounded.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/clients/response.hpp"
 
@@ -44,9 +45,9 @@ std::pair<double, double> tails(double n, double m) {
 // The value within `off` of `expected` that is nearest to what was seen. An approximation is only refuted beyond its margin.
 double nearest_to(double seen, double expected, double off) { return std::clamp(seen, std::max(0.0, expected - off), expected + off); }
 
-// A long simulation can be more precise than an approximation.
+// A long simulation can be more precise than an approximation, even if it has too few outages for more than a lower limit of the uptime.
 bool is_narrower(const Metric* simulated, const Share& down) {
-  return simulated != nullptr && simulated->low && simulated->high && down.low && down.high && *simulated->high - *simulated->low < *down.high - *down.low;
+  return simulated != nullptr && simulated->low && down.low && down.high && simulated->high.value_or(1) - *simulated->low < *down.high - *down.low;
 }
 
 }  // namespace
@@ -82,7 +83,7 @@ void put_solved_requests(const QuorumAnswer& solved, double free_share, const Es
     lost.*field = clients::failing_share(free_share, solved.every.*field, solved.mean.*field);
   const Share failed = sum_of(lost, excess);
   const auto found = std::find_if(metrics.begin(), metrics.end(), [&](const Metric& one) { return one.name == prefix + named::requests_succeeded; });
-  if (found == metrics.end() || (lost.off > 0 && is_narrower(&*found, failed))) return;
+  if (found == metrics.end() || is_only_bounded(lost, excess.value.value_or(0)) || (lost.off > 0 && is_narrower(&*found, failed))) return;
   found->value = mapped(failed.value, uptime_of);
   found->low = mapped(failed.high, uptime_of);
   found->high = mapped(failed.low, uptime_of);
@@ -93,6 +94,7 @@ void put_solved_requests(const QuorumAnswer& solved, double free_share, const Es
 void put_solved(const QuorumAnswer& solved, const Summary::Excess& excess, const std::string& prefix, Metrics& metrics) {
   const Share all = sum_of(solved.some, excess.all);
   const bool is_approximate = solved.some.off > 0;
+  if (is_only_bounded(solved.some, excess.all.value.value_or(0))) return;
   if (is_approximate && is_narrower(find(metrics, prefix + named::uptime_all), all)) return;
   const auto put = [&](Metric figure) {
     const auto found = std::find_if(metrics.begin(), metrics.end(), [&](const Metric& metric) { return metric.name == figure.name; });

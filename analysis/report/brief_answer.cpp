@@ -5,6 +5,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/extrapolation.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -82,8 +83,10 @@ std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expect
   for (const Expectation& line : verdict.is_met() ? requirements : verdict.missed)
     if (line.verdict == shown) add_once(name_of(line), names);
   std::string all = text + ": " + with_commas(names);
-  if (width(all) <= longest_verdict || names.size() == 1) return all;
-  return text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
+  if (width(all) > longest_verdict && names.size() > 1)
+    all = text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
+  const std::string slow = verdict.is_met() ? slow_clients_said(verdict.scope) : "";
+  return slow.empty() ? all : all + ". " + slow;
 }
 
 std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject) {

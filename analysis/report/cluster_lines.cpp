@@ -96,7 +96,8 @@ AnswerLine availability_line(const ClusterFigures& figures) {
     return line;
   }
   if (down != nullptr && down->high) line.words += ": at most " + time_said(60 * *down->high) + " of downtime a year";
-  if (!up->value && up->low) line.words += " (95 % bound: no outage was seen)";
+  if (!up->value && up->low)
+    line.words += up->origin == Origin::approximated ? " (the solver has only this bound, so use --method simulate)" : " (95 % bound: no outage was seen)";
   return line;
 }
 
@@ -124,7 +125,9 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
   const Metric* often = figures.find(named::quorum_per_year);
   if (often == nullptr) return line;
   if (!often->value) {
-    if (often->high) line.words = "none seen; at most " + frequency_said(*often->high) + " (95 % bound)";
+    if (!often->high) return line;
+    const std::string most = "at most " + frequency_said(*often->high);
+    line.words = often->origin == Origin::approximated ? most : "none seen; " + most + " (95 % bound)";
     return line;
   }
   line.words = frequency_said(*often->value);

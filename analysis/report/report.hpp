@@ -58,6 +58,7 @@ struct VerdictScope {
   std::vector<Omission> left_out{};
   std::vector<std::string> assumed{};     // Inputs that the user's files do not give: "machine m6i.xlarge".
   std::vector<std::string> decided_by{};  // A sentence for each outcome that a plausible other assumption would turn.
+  double clients_take_s = 0;              // The longest wait of clients or job workers, if it exceeds a recovery target that is met.
 };
 
 // What an answer is about, for its first lines.

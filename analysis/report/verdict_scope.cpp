@@ -8,6 +8,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/scorecard/scorecard.hpp"
 #include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -71,6 +72,32 @@ std::string range_across_limit(const Expectation& line, const Metrics& metrics) 
   return {};
 }
 
+// The waits of clients and job workers that a recovery target leaves out.
+std::vector<std::string> waits_beside(const std::string& metric) {
+  const auto of_family = [](const std::string& family) { return std::vector{family + "seconds", family + "worker_wait"}; };
+  if (metric == named::rto) {
+    std::vector<std::string> all = of_family("loss.zone_destroyed.");
+    for (std::string& name : of_family("loss.region_destroyed.")) all.push_back(std::move(name));
+    return all;
+  }
+  if (metric.starts_with("rto.")) return of_family("impact." + metric.substr(metric.find('.') + 1) + '.');
+  const bool is_time_of_failure = (metric.starts_with("loss.") || metric.starts_with("impact.")) && metric.ends_with(".seconds");
+  return is_time_of_failure ? std::vector{metric.substr(0, metric.rfind('.')) + ".worker_wait"} : std::vector<std::string>();
+}
+
+// A wait that has a requirement of its own is judged by that.
+double longest_wait_beyond_targets(std::span<const Expectation> requirements, const Metrics& metrics) {
+  double longest_s = 0;
+  for (const Expectation& line : requirements) {
+    if (line.verdict != Verdict::passed || !line.value || *line.value > line.limit) continue;
+    for (const std::string& name : waits_beside(line.metric)) {
+      const Metric* wait = std::ranges::count(requirements, name, &Expectation::metric) > 0 ? nullptr : worst_of(metrics, name);
+      if (wait != nullptr && wait->value > line.limit) longest_s = std::max(longest_s, wait->value.value_or(0));
+    }
+  }
+  return longest_s;
+}
+
 std::string unread_said(std::vector<std::string> names) {
   constexpr std::size_t most_named = 3;
   const std::size_t all = names.size();
@@ -93,6 +120,7 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
     if (!line.guess.empty()) verdict.scope.decided_by.push_back(guess_said(line));
   }
   if (verdict.service_level) verdict.scope.judged.push_back(verdict.service_level->text);
+  verdict.scope.clients_take_s = longest_wait_beyond_targets(requirements, metrics);
   if (verdict.scope.clusters.size() > 1) judge_whole(requirements, metrics, verdict);
 }
 
@@ -108,6 +136,12 @@ std::vector<std::string> left_out_said(std::span<const Omission> left_out) {
   }
   if (!unread.empty()) all.push_back(unread_said(std::move(unread)));
   return all;
+}
+
+std::string slow_clients_said(const VerdictScope& scope) {
+  if (scope.clients_take_s <= 0) return {};
+  return "Some clients need " + time_said(scope.clients_take_s) +
+         " to recover, which is longer than the target. Shorten their timeouts as 'nines explain' proposes.";
 }
 
 std::string guess_said(const Expectation& line) {

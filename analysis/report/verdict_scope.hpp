@@ -16,7 +16,8 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
 // Sentences on what was left out. Unread settings share one, which names the first few.
 std::vector<std::string> left_out_said(std::span<const Omission> left_out);
 
-std::string guess_said(const Expectation& line);  // "Whether ... holds depends on ...". The line must have a guess.
-std::string_view key_of(Omission::Kind kind);     // In JSON: "unread".
+std::string slow_clients_said(const VerdictScope& scope);  // Empty if they recover within every target.
+std::string guess_said(const Expectation& line);           // "Whether ... holds depends on ...". The line must have a guess.
+std::string_view key_of(Omission::Kind kind);              // In JSON: "unread".
 
 }  // namespace nines::analysis

@@ -8,6 +8,7 @@
 #include <valarray>
 
 #include "analysis/why/data_loss.hpp"
+#include "analysis/why/round_trip.hpp"
 #include "models/topology/delay.hpp"
 #include "models/world/in_sync/stalls.hpp"
 #include "models/world/starts.hpp"
@@ -30,6 +31,17 @@ double longest_delay_s(const world::Options& options, std::size_t cluster) {
   return longest;
 }
 
+// The last heartbeat travels one way. The pre-vote, the vote and the first commit each take a round trip. With random timeouts, two candidates split
+// the vote if they start within one delay of each other, and then wait again (Ongaro, "Consensus: bridging theory and practice", chapter 9).
+TimeRange exchanges_of_election(const raft::Profile& profile, double round_trip_s) {
+  const double polls_s = profile.pre_vote == raft::PreVote::off ? 0 : round_trip_s, messages = 2.5 * round_trip_s + polls_s;
+  const double range_s = profile.timeout_law == raft::TimeoutLaw::fixed ? 0 : seconds(profile.election_timeout_max - profile.election_timeout);
+  if (range_s <= 0 || profile.priority_election) return {messages, 0, 2 * messages};
+  const double apart = std::max(0.5, 1 - round_trip_s / 2 / range_s);
+  const double repeats_s = (1 / (apart * apart) - 1) * (seconds(profile.election_timeout) + range_s / 3 + polls_s);
+  return {messages + repeats_s, 0, 2 * (messages + repeats_s)};
+}
+
 world::in_sync::Stall stall_of(const TimeRange& time) { return {time.value, time.low, time.high}; }
 TimeRange range_of(const world::in_sync::Stall& stall) { return {stall.mean_s, stall.least_s, stall.most_s}; }
 
@@ -49,7 +61,7 @@ RecoveryTime summary_of_cases(world::Cases cases, const TimeRange& added) {
 void add_age_of_copy(const world::BackupRestore& restore, const failure::Mode& mode, const world::Consequence& hit, Recovery& recovery) {
   const bool is_bridged = restore.standby && std::ranges::count(restore.standby->bridges, mode.name) > 0;
   if (!is_bridged && recovery.loss != Recovery::Loss::since_copy) return;
-  const double age_s = world::lost_work(restore, hit.from).mean_s;
+  const double age_s = world::lost_work(restore, hit.from, mode).mean_s;
   recovery.lost = {std::max(recovery.lost.value, age_s), recovery.loss == Recovery::Loss::since_copy ? age_s : 0, std::max(recovery.lost.high, age_s)};
   if (recovery.loss == Recovery::Loss::nothing) recovery.loss = Recovery::Loss::last_writes;
 }
@@ -88,7 +100,8 @@ Recoveries::Recoveries(const world::Options& options, std::size_t cluster)
       profile_(options.clusters[cluster].profile),
       restore_(world::restore_of(options, cluster)),
       consequences_(options, cluster),
-      starts_(world::start_table_of(options, world::site_of(options))) {
+      starts_(world::start_table_of(options, world::site_of(options))),
+      round_trip_s_(quorum_round_trip_s(options, cluster)) {
   if (restore_ == nullptr) return;
   for (const failure::Mode& mode : options.modes) {
     if (!traits(mode.effect).stops) continue;
@@ -130,14 +143,23 @@ TimeRange Recoveries::election(int priorities_lost) const {
   const double shortest = seconds(profile_.election_timeout), gossip = seconds(profile_.leader_gone_after);
   const double longest = profile_.timeout_law == raft::TimeoutLaw::fixed ? shortest : seconds(profile_.election_timeout_max);
   const double rounds = profile_.priority_election ? 1 + priorities_lost : 1;
-  TimeRange time{rounds * (shortest + longest) / 2, std::max(0.0, shortest - seconds(profile_.heartbeat + profile_.tick)), (rounds + 1) * longest + messages_s};
+  // The first of the followers' timers starts the election. If a broker leads several groups, the last of them counts, which is near the middle.
+  const world::Cluster& cluster = options_.clusters[cluster_];
+  const auto voters = static_cast<double>(cluster.partitions.front().size());
+  const double position = cluster.partitions.size() == 1 && voters > 2 && !profile_.priority_election ? 1 / voters : 0.5;
+  TimeRange time{rounds * (shortest + position * (longest - shortest)), std::max(0.0, shortest - seconds(profile_.heartbeat + profile_.tick)),
+                 (rounds + 1) * longest + messages_s};
   if (gossip > 0) time.low = std::min(time.low, gossip);
-  if (profile_.quiesce_after > 0ns) time.high += gossip;
+  if (profile_.quiesce_after > 0ns && gossip > 0) {  // The timers of a silent group stand still, and gossip starts its election.
+    const double silent = std::max(0.0, 1 - seconds(profile_.quiesce_after) * cluster.load.appends_per_second);
+    time.value += silent * (gossip + seconds(profile_.tick) / 2 - time.value);
+    time.high += gossip;
+  }
   // The timeout begins at the first poll of a failure detector. Of two followers, the first polls after a third of the interval on average.
   const double poll = seconds(profile_.detector.interval), silence = poll > 0 ? seconds(profile_.detector.silence) : 0;
   time = time + TimeRange{silence + poll / 3, 0, silence + poll};
   const double start = seconds(profile_.services_start);
-  return time + TimeRange{start, start, start};
+  return time + TimeRange{start, start, start} + exchanges_of_election(profile_, round_trip_s_);
 }
 
 world::Cases Recoveries::until_started(const failure::Mode& mode, const world::Consequence& hit) const {
@@ -164,9 +186,10 @@ RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Con
   TimeRange time = election(hit.partitions.priorities_lost);
   if (const raft::ShortWait& wait = profile_.short_wait; wait.after_close && traits(mode.effect).stops && !failure::stops_machines(mode.scope, mode.effect)) {
     const double start = seconds(profile_.services_start);
-    time = {start + seconds(wait.min + (wait.max - wait.min) / 3), start + seconds(wait.min), time.high};
+    time = {start + seconds(wait.min + (wait.max - wait.min) / 3) + exchanges_of_election(profile_, round_trip_s_).value, start + seconds(wait.min), time.high};
   }
-  if (mode.effect == failure::Effect::planned_stop && profile_.transfer_on_stop) time = {seconds(profile_.services_start), 0, time.high};
+  if (mode.effect == failure::Effect::planned_stop && profile_.transfer_on_stop)
+    time = {seconds(profile_.services_start) + 2 * round_trip_s_, 0, time.high};
   if (const std::optional<world::InSync>& in_sync = options_.clusters[cluster_].in_sync)
     time = range_of(world::in_sync::stall_after(in_sync->rules, mode, hit.partitions, stall_of(election(0))));
   // The leader can stay if it still reaches a quorum, or if the fault ends before anybody times out.
@@ -278,7 +301,9 @@ std::optional<Recovery> Recoveries::forcing() const {
 // Each single fault loses what its consequence says. The rest of the rate is due to faults that coincide and leave no replica.
 TimeRange Recoveries::lost_work(const RateRange& losses) const {
   const double all_s = seconds(year);
-  const auto copy_s = [&](world::RestoreFrom from) { return std::min(all_s, world::lost_work(*restore_, from).mean_s); };
+  const auto copy_s = [&](world::RestoreFrom from, const failure::Mode& mode) {
+    return std::min(all_s, world::lost_work(*restore_, from, mode).mean_s);
+  };
   const TimeRange last = last_writes();
   TimeRange sum;
   RateRange single;
@@ -291,7 +316,7 @@ TimeRange Recoveries::lost_work(const RateRange& losses) const {
     // By the time in which the fault can happen. Otherwise a faster recovery would lose more, because there is sooner something to lose again.
     const double in_service = 1 + world::mean_repair_s(mode) / mode.up_time.sample_mean_s();
     for (const world::Consequence& hit : consequences_.of(mode)) {
-      const double amount_s = in_service * (hit.lost == Recovery::Loss::since_copy ? copy_s(hit.from) : all_s);
+      const double amount_s = in_service * (hit.lost == Recovery::Loss::since_copy ? copy_s(hit.from, mode) : all_s);
       if (hit.lost == Recovery::Loss::last_writes)
         sum = sum + TimeRange{in_service * hit.per_s * last.value, 0, in_service * hit.per_s * last.high};
       else if (hit.lost == Recovery::Loss::perhaps_all)
@@ -300,7 +325,7 @@ TimeRange Recoveries::lost_work(const RateRange& losses) const {
         add(hit.per_s, {1, 1, 1}, {amount_s, amount_s, amount_s});
     }
   }
-  const double each_s = restore_ != nullptr ? copy_s(world::restore_from(options_, *restore_, failure::Scope::node)) : all_s;
+  const double each_s = restore_ != nullptr ? copy_s(world::restore_from(options_, *restore_, failure::Scope::node), {}) : all_s;
   const double low_factor = single.low > 0 ? std::min(1.0, losses.low / single.low) : 1;  // Faults that follow each other closely are one loss.
   return TimeRange{sum.value, sum.low * low_factor, sum.high} +
          TimeRange{each_s * std::max(0.0, losses.value - single.value), each_s * std::max(0.0, losses.low - single.high),

@@ -70,6 +70,7 @@ class Recoveries {
   const world::BackupRestore* restore_;
   world::Consequences consequences_;
   std::shared_ptr<const failure::StartTable> starts_;
+  double round_trip_s_;  // To a quorum.
   // Faults that stop some broker; only set for a cluster with backups.
   double stops_per_s_ = 0;
   double stopped_share_ = 0;

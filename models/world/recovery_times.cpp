@@ -138,6 +138,12 @@ LostWork lost_work(const BackupRestore& restore, RestoreFrom from) {
   return {most - (most - least) * ((most - least) / every) / 2, most};
 }
 
+LostWork lost_work(const BackupRestore& restore, RestoreFrom from, const failure::Mode& mode) {
+  const LostWork before = lost_work(restore, from);
+  const double since_s = mode.deletes ? seconds(restore.noticed) : 0;
+  return {before.mean_s + since_s, before.most_s + since_s};
+}
+
 ProcedureTime failover_time(const RegionFailover& failover) {
   return time_of_steps(failover.shift, {&failover.detection, &failover.decision, &failover.reroute, &failover.removal});
 }

@@ -35,6 +35,8 @@ struct LostWork {
   double mean_s = 0, most_s = 0;
 };
 LostWork lost_work(const BackupRestore& restore, RestoreFrom from);
+// The same after a fault of this mode. Undoing a deletion also discards the work that was done until operators noticed it.
+LostWork lost_work(const BackupRestore& restore, RestoreFrom from, const failure::Mode& mode);
 
 // The mean time of a procedure that runs to its end.
 struct ProcedureTime {

@@ -15,6 +15,9 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/compared_board.hpp"
 #include "scenarios/compare/difference.hpp"
+#include "scenarios/run/conclusion.hpp"
+#include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -56,6 +59,9 @@ JudgedSide judged_side(const Side& side, const Side* model, analysis::Metrics co
     if (analysis::without_cluster(metric) == analysis::named::downtime && (judged.down == nullptr || metric.value > judged.down->value))
       judged.down = &metric;
   const Side* by = has_requirements(side) ? &side : model;
+  if (by != nullptr && by != &side && side.scenario != nullptr)  // Another design's requirements may name recoveries that it has not calculated.
+    for (const analysis::Metric& metric : named_recoveries(to_world(*side.scenario), metrics_named_by(by->scenario->expect)))
+      add_metric(metric, judged.metrics);
   if (by != nullptr && judged.requirements.empty()) judged.requirements = judge(by->scenario->expect, by == &side ? side.metrics : judged.metrics);
   judged.verdict = analysis::verdict_of(judged.requirements, side.alarms);
   if (side.scenario != nullptr) {

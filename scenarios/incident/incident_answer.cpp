@@ -50,7 +50,10 @@ std::string recovery_words(const Played& played, const IncidentFault& fault, con
     const bool can_tell = end - (fault.to < end ? fault.to : fault.from) >= enough_to_tell;
     return can_tell ? "not back to normal by the end" : "the incident ends too soon after the fault to tell";
   }
-  if (*normal <= not_before + finest_interval) return "not needed: latency and errors stay normal";
+  if (*normal <= not_before + finest_interval) {
+    if (outages.empty()) return "not needed: latency and errors stay normal";
+    return "the outage ends after " + analysis::time_said(seconds(outages.front().length())) + "; nine of ten commands do not notice it";
+  }
   if (*normal < fault.to) return "latency and errors are normal again after " + analysis::time_said(seconds(*normal - fault.from));
   Instant over = fault.to;  // An earlier fault may outlast this one.
   for (const IncidentFault& other : played.faults)

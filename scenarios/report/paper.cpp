@@ -53,8 +53,9 @@ PaperColumn paper_column(const PaperOption& option, const analysis::PlaceWords& 
 }
 
 Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
-  if (option.verdict.is_met() && option.objection.empty())
-    return {score.text + (option.caveat.empty() ? "" : ", but " + option.caveat), option.standing};
+  const double slow_s = option.verdict.scope.clients_take_s;
+  const std::string caveat = !option.caveat.empty() || slow_s <= 0 ? option.caveat : "some clients need " + analysis::time_said(slow_s);
+  if (option.verdict.is_met() && option.objection.empty()) return {score.text + (caveat.empty() ? "" : ", but " + caveat), option.standing};
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
   return {option.verdict.is_met() ? "warned of" : score.text,
           without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection), is_bad, is_bad};
@@ -280,8 +281,7 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
           fmt::format("{}: Optimize runs in one {}. If that is lost, it is restored from a backup, which takes longer than the times above.",
                       column.option->title, places.region));
   if (const auto& retention = columns.front().figures.cluster.disasters.retention; retention && retention->is_enough)
-    paper.notes.push_back("If data are deleted, the work until people notice and act (assumed: " + analysis::time_said(retention->needed_s) +
-                          ") is lost too.");
+    paper.notes.emplace_back("The data lost after a deletion include the work until operators notice it.");
   if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
   paper.assumptions = assumption_lines(columns.front());
   if (!options.front().lever.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Largest lever", options.front().lever});

@@ -6,6 +6,7 @@
 
 #include "analysis/exact/clients/failures.hpp"
 #include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/only_bounded.hpp"
 #include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "analysis/load/long_run.hpp"
@@ -65,11 +66,12 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   if (solvable) solvable = is_at_rest(question.world, question.provenance.seed);
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
   if (solvable && analysis::needs_simulated_disks(question.world)) return {simulate, "stops of exports often meet the backlog of earlier ones"};
+  if (solvable && analysis::has_only_bounded_quorum(question.world)) return {simulate, "the solver only bounds most of its quorum losses"};
   if (solvable) return {exact, "the solver expresses every mechanism of this design"};
   for (const analysis::Omitted& omitted : analysis::reduce(question.world).omitted)
     if (omitted.how == analysis::Omitted::How::needs_simulation) return {simulate, omitted.why};
   if (!has_short_elections(question.world)) return {simulate, "its elections outlast the sampled faults"};
-  return {simulate, "timers of this cluster can fire without any fault"};
+  return {simulate, "this cluster is not at rest between its faults"};
 }
 
 Request::Method method_for(const Scenario& scenario, const Request& request) {

@@ -13,6 +13,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/exact/full_disks.hpp"
+#include "analysis/exact/only_bounded.hpp"
 #include "analysis/exact/repairs.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/interval.hpp"
@@ -402,6 +403,7 @@ void put_availability(const world::Options& world, const Structure& structure, c
   for (std::size_t c = 0; c < world.clusters.size(); ++c) {
     const analysis::QuorumKinds kinds = quorum_kinds(structure.model(), structure.solver(c), world.modes, solved[c].some);
     put_solved_kinds(world, c, kinds, gaps.lives() >= 2 ? &gaps.of[c] : nullptr, report.metrics);
+    if (gaps.lives() >= 2 && is_only_bounded(solved[c].some, gaps.of[c].some().value)) keep_only_bounds(metric_prefix(world, c), report.metrics);
   }
 }
 

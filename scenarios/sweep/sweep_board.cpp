@@ -243,11 +243,26 @@ class SweepBoard {
     return fmt::format("There are {} combinations, of which {}.", analysis::grouped(all), analysis::listed(parts));
   }
 
+  // In a product with many groups, `members` adds servers but no voters.
+  std::string fixed_replicas_said(const std::vector<std::uint64_t>& points) const {
+    if (std::ranges::count(space_.dimensions(), "members", &Dimension::name) == 0) return {};
+    std::set<int> servers, replicas;
+    for (const std::uint64_t point : points) {
+      const std::optional<Scenario> scenario = space_.without_trace(point).value_or(std::nullopt);
+      if (!scenario || scenario->clusters.size() != 1) return {};
+      servers.insert(scenario->clusters.front().brokers);
+      replicas.insert(scenario->clusters.front().replication);
+    }
+    if (servers.size() < 2 || replicas.size() != 1) return {};
+    return fmt::format("The number of replicas stays at {}. To change it too, add --vary replicas=LIST.", *replicas.begin());
+  }
+
   void add_notes(analysis::board::Board& board) const {
-    if (const std::string counts = counts_said(); !counts.empty()) board.effects.push_back(counts);
     std::vector<std::uint64_t> points(board.rows.size());
     std::ranges::transform(board.rows, points.begin(), [](const analysis::board::Row& row) { return row.point.value(); });
     for (std::string& sentence : chosen_regions_said(space_, points)) board.notes.push_back(std::move(sentence));
+    for (const std::string& note : {fixed_replicas_said(points), counts_said()})
+      if (!note.empty()) board.notes.insert(board.notes.begin(), note);
     if (repeats_ > 1) board.notes.push_back(fmt::format("The figures are those of one of {} repeats.", repeats_));
     if (!cluster_.empty()) board.notes.push_back("The figures are those of cluster " + cluster_ + '.');
     const auto is_chosen = [](const Dimension& axis) { return !axis.is_condition; };

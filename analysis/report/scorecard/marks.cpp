@@ -21,7 +21,7 @@ bool needs_operators(const LossOutcome& loss) {
 }  // namespace
 
 FailureMark mark_of(const LossOutcome& loss) {
-  using enum FailureCause;
+  using enum clients::Cause;
   constexpr double a_minute = 60;
   const bool waits_for_repair = is_caused_by(loss, {no_quorum, cut_link, program, tokens, lockout, stall, full_disks}) && !loss.ends_early;
   if (std::isinf(loss.lost_s) || is_caused_by(loss, {rebuild}) || (waits_for_repair && loss.seconds > 0)) return FailureMark::down;

@@ -78,7 +78,10 @@ Ahead ahead_in(std::size_t row, const DesignStanding& first, const DesignStandin
   const ScoreRow& of = score_rows()[row];
   const auto less = [&](Margin margin, float one, float other) { return less_by(margin, static_cast<double>(one), static_cast<double>(other)); };
   const DesignStanding::Numbers &a = first.rows_[row], &b = second.rows_[row];
-  if (of.loss) return both(less(of.matters, a.first * a.second, b.first * b.second), less(lost_data_matters, a.third, b.third));
+  if (of.loss) {  // Lost data rank before lost time.
+    const Ahead in_data = less(lost_data_matters, a.third, b.third);
+    return in_data != Ahead::neither ? in_data : less(of.matters, a.first * a.second, b.first * b.second);
+  }
   const bool is_noise = a.second <= b.third && b.second <= a.third;
   return is_noise ? Ahead::neither : less(of.matters, a.first, b.first);
 }
@@ -117,7 +120,7 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
     if (less_by(lost_data_matters, is.lost_s, could.lost_s) == Ahead::second)
       clauses.emplace_back(HUGE_VAL, condition_of(row) + (std::isinf(is.lost_s) ? ", it can lose all data" : ", it loses " + lost_said(is) + " of data") +
                                          " instead of " + lost_said(could));
-    else if (less_by(row.matters, is.seconds * is.share, could.seconds * could.share) == Ahead::second)
+    else if (ahead_in(r, chosen, other) == Ahead::second)
       clauses.emplace_back(row.loss->verb == "fails" ? more_s : 1, condition_of(row) + ", " +
                                                                        failing_said(is, is.share < 0.995 ? " of the requests fail" : " requests fail") +
                                                                        " instead of " + failing_said(could, ""));

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <tuple>
 
 namespace nines::world {
 namespace {
@@ -25,7 +24,8 @@ class Present {
 
   void change(const Obstacle& obstacle, clients::Ramp share, const Edge& edge) {
     Sum& sum = sums_[static_cast<std::size_t>(obstacle.kind)];
-    const double per_s = (share.last - share.first) / seconds(obstacle.end - obstacle.start);
+    const double per_s =
+        share.last == share.first ? 0 : (share.last - share.first) / seconds(obstacle.end - obstacle.start);
     const int more = edge.sign * obstacle.copies;
     count_ += more;
     sum.count += more;
@@ -38,6 +38,7 @@ class Present {
   // of three linear functions, for which Simpson's rule is exact.
   double pass(double span_s) {
     if (is_empty()) return 0;
+    if (std::ranges::all_of(sums_, [](const Sum& sum) { return sum.per_s == 0; })) return failing(0);
     const double share = (failing(0) + 4 * failing(span_s / 2) + failing(span_s)) / 6;
     for (Sum& sum : sums_) sum.share += sum.per_s * span_s;
     return share;
@@ -77,10 +78,10 @@ std::vector<Edge> edges_of(const std::vector<Obstacle>& obstacles, Instant horiz
     edges.push_back({start, 1, o});
     edges.push_back({end, -1, o});
   }
-  // Beginnings come first, so that obstacles that touch each other make one interval.
-  std::sort(edges.begin(), edges.end(), [](const Edge& a, const Edge& b) {
-    return std::tie(a.at, b.sign, a.obstacle) < std::tie(b.at, a.sign, b.obstacle);
-  });
+  // Beginnings come first, so that obstacles that touch each other make one interval. The obstacles come in a
+  // few runs that are almost in order, which a merge sort exploits.
+  std::stable_sort(edges.begin(), edges.end(),
+                   [](const Edge& a, const Edge& b) { return a.at != b.at ? a.at < b.at : a.sign > b.sign; });
   return edges;
 }
 

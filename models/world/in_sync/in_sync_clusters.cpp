@@ -20,7 +20,8 @@ double unrestored_s(const Options& options, std::size_t cluster, const in_sync::
   if (restore == nullptr) return seconds(lost.of_writes);
   const failure::Mode* mode = mode_at(options, lost.mode);
   const RestoreFrom from = mode != nullptr ? restore_from(options, *restore, mode->scope, *mode) : restore_from(options, *restore, failure::Scope::region);
-  return std::min(seconds(lost.of_writes), from == RestoreFrom::nothing ? infinity : lost_work(*restore, from).mean_s);
+  if (from == RestoreFrom::nothing) return seconds(lost.of_writes);
+  return std::min(seconds(lost.of_writes), (mode != nullptr ? lost_work(*restore, from, *mode) : lost_work(*restore, from)).mean_s);
 }
 
 }  // namespace

@@ -213,11 +213,11 @@ faults:
   common-software:
     scope: cluster
     effect: stop
-    rate: {low: 0.03/year, base: 0.12/year, high: 0.6/year}
+    rate: {low: 0.03/year, base: 0.12/year, high: 1.1/year}
     duration: {lognormal: {median: 20min, sigma: 1.0}}
     durationRange: {low: 0.3, high: 6}
     repair: people
-    source: "assumption: 3 % of a broker's crashes hit all of them (poison record, bad release), 0.03 x 4/year; beta factors of 1-10 % (IEC 61508 practice); duration range (assumption): from a rollback to a repair of data"
+    source: "assumption: 3 % of a broker's crashes hit all of them (poison record, bad release), 0.03 x 4/year; beta factors of 1-10 % (IEC 61508 practice); the upper bound covers the only published count that we know, 2 outages from software errors in 700 cell-days or 1.04 a year (Burrows, The Chubby lock service, OSDI 2006, section 4.1, read at second hand); duration range (assumption): from a rollback to a repair of data"
   component-crash:
     scope: component
     effect: stop

@@ -36,18 +36,21 @@ const Backup* backup(const Draft& draft) {
 void add_backups(Draft& draft) {
   if (!draft.costs.backups && backup(draft) == nullptr) return;
   const BackupCosts backups = draft.costs.backups.value_or(BackupCosts{});
-  double bytes = 0;
-  for (const Cluster& cluster : draft.scenario.clusters) bytes += backup_bytes(draft.scenario, cluster);
-  if (backups.bytes) bytes = static_cast<double>(*backups.bytes);
-  draft.buy("costs.backups.size", Category::storage, "object-storage", fmt::format("object storage, {} backup{}", backups.kept, backups.kept == 1 ? "" : "s"),
-            draft.measured("costs.backups.size", bytes / bytes_per_gib * backups.kept));
+  const Backup* taken = backup(draft);
+  double bytes = 0, copied = 0;  // Of the oldest backup, and of each later one. They differ if backups are incremental.
+  for (const Cluster& cluster : draft.scenario.clusters) {
+    bytes += backup_bytes(draft.scenario, cluster);
+    copied += taken != nullptr ? copied_bytes(draft.scenario, cluster, taken->every) : backup_bytes(draft.scenario, cluster);
+  }
+  if (backups.bytes) bytes = copied = static_cast<double>(*backups.bytes);
+  const std::string what = fmt::format("object storage, {} {}backup{}", backups.kept, copied < bytes ? "incremental " : "", backups.kept == 1 ? "" : "s");
+  draft.buy("costs.backups.size", Category::storage, "object-storage", what,
+            draft.measured("costs.backups.size", (bytes - copied + copied * backups.kept) / bytes_per_gib));
   const Quantity requests = draft.measured("costs.backups.requests", backups.requests_per_month / 1000);
   if (requests.millionths > 0) draft.buy("costs.backups.requests", Category::storage, "object-storage-put", "object storage, writes", requests);
-  const Backup* taken = backup(draft);
   if (taken == nullptr) return;
-  double history = 0, copied = 0, new_history_per_s = 0;
+  double history = 0, new_history_per_s = 0;
   for (const Cluster& cluster : draft.scenario.clusters) {
-    copied += copied_bytes(draft.scenario, cluster, taken->every);
     if (!cluster.history) continue;
     history += cluster.history->bytes + cluster.history->reports_bytes;
     new_history_per_s += cluster.history->bytes_per_s * std::min(draft.costs.traffic.mean_load, cluster.load.busy_hours / 24);
@@ -56,7 +59,7 @@ void add_backups(Draft& draft) {
     draft.buy("operations.backup", Category::storage, "object-storage", "object storage, incremental backups of the history",
               draft.measured("operations.backup", history / bytes_per_gib));
   if (taken->place == Backup::Place::another_region || has_standby(draft, Standby::Kind::warm))
-    send_backups(draft, (backups.bytes ? bytes : copied) / seconds(taken->every) + new_history_per_s);
+    send_backups(draft, copied / seconds(taken->every) + new_history_per_s);
 }
 
 // The object storage has one copy of each closed segment. A mirrored cluster has its own.

@@ -39,15 +39,16 @@ void buy_traffic(Draft& draft, const char* path, const char* service, const std:
 void send_away(Draft& draft, const char* path, const char* what, double bytes_per_s) {
   const std::string home = draft.regions().front();
   const cost::Region* here = cost::find_region(draft.book, home);
-  std::string there;
+  std::string there = draft.scenario.operations.value_or(Operations{}).recovery_region;
+  const std::string named = there.empty() ? "another region" : there;
   for (const cost::Region& region : draft.book.regions)
     if (there.empty() && region.name != home && here != nullptr && region.continent == here->continent) there = region.name;
   const cost::TransferPrice* price = cost::find_transfer(draft.book, cost::Scope::cross_region, home, there, cost::Reach::nearest);
-  if (price == nullptr) return cost::add(draft.priced.bill, cost::Gap{Category::traffic, fmt::format("traffic {} to another region", home)});
+  if (price == nullptr) return cost::add(draft.priced.bill, cost::Gap{Category::traffic, fmt::format("traffic {} to {}", home, named)});
   const auto amount = cost::gigabytes_a_month(bytes_per_s * (price->per == cost::Unit::gib ? 1e9 / bytes_per_gib : 1));
   if (!amount) return draft.error(path, "more than can be counted");
   draft.put(path, {.category = Category::traffic,
-                   .what = fmt::format("{}, {} to another region", what, home),
+                   .what = fmt::format("{}, {} to {}", what, home, named),
                    .quantity = *amount,
                    .unit = cost::name(price->per),
                    .unit_price = draft.money(price->per_gb_out + price->per_gb_in),

@@ -276,7 +276,7 @@ double most_lost_s(const world::Options& world, std::size_t cluster, const failu
   if (recovery.loss == world::DataLost::last_writes) return recovery.lost.high;
   if (recovery.loss != world::DataLost::since_copy) return infinity;
   const world::BackupRestore& restore = *world::restore_of(world, cluster);
-  return world::lost_work(restore, world::restore_from(world, restore, mode.scope, mode)).most_s;
+  return world::lost_work(restore, world::restore_from(world, restore, mode.scope, mode), mode).most_s;
 }
 
 analysis::Metric all_data_lost(const std::string& name) {

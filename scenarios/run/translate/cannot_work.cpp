@@ -58,7 +58,7 @@ std::optional<std::string> too_small_disk(const Scenario& scenario, const world:
       fmt::format("needs a disk of {}, and {} has {}", size_said(disk.size - room + log), analysis::plain(disk.name), size_said(disk.size));
   if (room > 0) {
     const auto [reason, remedy] = reason_for_log(scenario, cluster);
-    return fmt::format("{} {}. At this load, it is full after {}; {}. {}.", reason, needs, analysis::time_said(room / disk.log_per_s), left_out, remedy);
+    return fmt::format("{} {}. At this load, it is full after {}; {}. {}.", reason, needs, analysis::time_said(disk.time_to_hold_s(room)), left_out, remedy);
   }
   const std::string what =
       disk.state > 0 ? fmt::format("The state of {}", analysis::number_of(static_cast<std::size_t>(disk.replicas), "replica", "replicas")) : "A broker";

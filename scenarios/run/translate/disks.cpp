@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <numeric>
 #include <utility>
 
 #include "analysis/exact/full_disks.hpp"
@@ -29,15 +30,16 @@ std::map<std::size_t, int> replicas_by_disk(const Scenario& scenario, const worl
   return replicas;
 }
 
-// The sum of the times for which the replicas of each disk keep their logs.
-std::map<std::size_t, double> retained_by_disk(const Scenario& scenario, const world::Options& world, std::size_t index) {
+// The time for which each replica of a disk keeps its log.
+std::map<std::size_t, std::vector<double>> retained_by_disk(const Scenario& scenario, const world::Options& world, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
-  std::map<std::size_t, double> sums_s;
+  std::map<std::size_t, std::vector<double>> times_s;
   auto partition = world.clusters[index].partitions.begin();
   for (const Topic& topic : topics_of(cluster))
     for (int p = 0; p < topic.partitions; ++p)
-      for (const world::Replica& replica : *partition++) sums_s[disk_of_replica(scenario, world, replica)] += seconds(retained(cluster, topic));
-  return sums_s;
+      for (const world::Replica& replica : *partition++)
+        times_s[disk_of_replica(scenario, world, replica)].push_back(seconds(retained(cluster, topic)));
+  return times_s;
 }
 
 std::map<std::size_t, double> bytes_of_other_clusters(const Scenario& scenario, const world::Options& world, std::size_t own) {
@@ -70,10 +72,22 @@ double spare_share_of(const Scenario& scenario, const world::Options& world, std
 
 }  // namespace
 
+// A replica stops growing when it has reached its retention.
+double BrokerDisk::time_to_hold_s(double bytes) const {
+  double left_s = bytes / log_per_s * replicas;  // In seconds of one replica's log.
+  int growing = replicas;
+  for (const double own_s : retained_s) {
+    if (own_s * growing >= left_s) break;
+    left_s -= own_s;
+    --growing;
+  }
+  return growing > 0 ? left_s / growing : infinity;
+}
+
 BrokerDisks::BrokerDisks(const Scenario& scenario, const world::Options& world, std::size_t cluster) : cluster_(scenario.clusters[cluster]) {
   const bool has_volumes = has_volume_per_broker(scenario);
   std::map<std::size_t, double> others = bytes_of_other_clusters(scenario, world, cluster);
-  const auto retained_s = cluster_.topics.empty() ? std::map<std::size_t, double>() : retained_by_disk(scenario, world, cluster);
+  auto retained_s = cluster_.topics.empty() ? std::map<std::size_t, std::vector<double>>() : retained_by_disk(scenario, world, cluster);
   std::map<NodeId, int> brokers_on;
   for (const world::Broker& broker : world.brokers) ++brokers_on[broker.node];
   for (const auto& [index, replicas] : replicas_by_disk(scenario, world, cluster)) {
@@ -88,7 +102,9 @@ BrokerDisks::BrokerDisks(const Scenario& scenario, const world::Options& world, 
                     .size = static_cast<double>(pool->disk.size_bytes),
                     .others = others[index],
                     .log_per_s = log_bytes_per_s(cluster_.load) * replicas / cluster_.partitions,
-                    .kept_s = retained_s.empty() ? kept_log_s(scenario, cluster_) : retained_s.at(index) / replicas};
+                    .retained_s = std::move(retained_s[index])};
+    disk.kept_s = disk.retained_s.empty() ? kept_log_s(scenario, cluster_) : std::accumulate(disk.retained_s.begin(), disk.retained_s.end(), 0.0) / replicas;
+    std::ranges::sort(disk.retained_s);
     const double state = static_cast<double>(cluster_.state_bytes) * replicas;
     disk.state = cluster_.is_state_assumed ? std::clamp(disk.room(cluster_.footprint.free_for_commands) / 2, 0.0, state) : state;
     disks_.push_back(std::move(disk));

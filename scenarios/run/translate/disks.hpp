@@ -20,8 +20,10 @@ struct BrokerDisk {
   double state = 0;   // Of these replicas. A state of assumed size takes at most half of the room: an assumption alone must not fill a disk.
   double others = 0;  // What other clusters keep on it.
   double log_per_s = 0;
-  double kept_s{};  // How much log its replicas keep, on average.
+  double kept_s{};                   // How much log its replicas keep, on average.
+  std::vector<double> retained_s{};  // The same of each replica, ascending. Empty without topics.
 
+  double time_to_hold_s(double bytes) const;  // From an empty log, while old segments are deleted.
   double room(std::int64_t kept_free) const { return size - others - state - static_cast<double>(kept_free); }
 };
 

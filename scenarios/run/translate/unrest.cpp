@@ -40,6 +40,10 @@ world::Plan with_few_of(const world::Plan& plan, std::vector<std::size_t> restle
 
 std::string reason(const world::Plan& plan, const world::GroupPlan& group) {
   const world::Pace pace = pace_of(plan, group);
+  const Duration silent_after = plan.profile(group).quiesce_after;
+  if (silent_after > 0ns && silent_after <= group.arrival_interval)
+    return "each partition falls silent after " + analysis::human_time(seconds(silent_after), 3) + " and is woken by a write every " +
+           analysis::human_time(seconds(group.arrival_interval), 3);
   const std::string wait = "followers wait " + analysis::human_time(seconds(plan.profile(group).election_timeout), 3) + " for their leader, and ";
   return pace.flush > pace.most ? wait + "a write takes up to " + analysis::human_time(seconds(pace.flush), 3)
                                 : wait + "a message takes up to " + analysis::human_time(seconds(pace.most), 3);
@@ -80,7 +84,7 @@ MeasuredUnrest unrest_without_faults(const world::Options& calm, std::uint64_t s
 }  // namespace
 
 std::string Unrest::sentence() const {
-  if (!is_unstable()) return "Timers of this cluster can fire without any fault, because " + why + '.';
+  if (!is_unstable()) return "This cluster is not at rest between its faults, because " + why + '.';
   const double tenths = std::pow(10, std::max(0.0, std::floor(std::log10(std::max(1.0, failovers_per_year))) - 1));
   const auto rounded = static_cast<std::uint64_t>(std::round(failovers_per_year / tenths) * tenths);  // Rounded to two digits.
   return "The cluster is unstable: it changes its leaders about " + analysis::counted(rounded, "times") + " a year without any fault, because " + why + '.';

@@ -67,7 +67,7 @@ struct Table<BackupDocument> {
             "The time until people have decided to restore a backup. It counts from the next hour in which 'operations.coverage' has somebody."),
         field<Length, &D::noticed>("noticed", "16h", "assumption: a mistake of the evening is noticed the next morning",
                                    "The time until people notice a mistake that has destroyed data. Only a backup from before the mistake helps, "
-                                   "so costs.backups.kept must reach that far back. It does not count as downtime."),
+                                   "so costs.backups.kept must reach that far back. It counts as lost data, not as downtime."),
         optional_field<LawText, &D::download>("download",
                                               "The time from when all machines run until the brokers have the backup. Default: 27 s and 10.2 s for "
                                               "each GiB that a broker holds (Zeebe chaos days, 2026-03-19), or more on a slow disk. "

@@ -78,7 +78,7 @@ TEST(Marks, FollowTheCauseTheTimeAndTheLostData) {
   const auto loss = [](double seconds, FailureCause cause, double lost_s = 0) {
     return LossOutcome{.seconds = seconds, .share = 1, .lost_s = lost_s, .cause = std::string(words_of(cause).name)};
   };
-  using enum FailureCause;
+  using enum clients::Cause;
   EXPECT_EQ(mark_of(loss(60, election)), FailureMark::good);
   EXPECT_EQ(mark_of(loss(61, election)), FailureMark::limited);
   EXPECT_EQ(mark_of(loss(5, overload)), FailureMark::limited);

@@ -58,7 +58,7 @@ tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"
 grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
 expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
-says timers.html "can fire without any fault"
+says timers.html "is not at rest between its faults"
 expect 0 "an unstable point does not take the time of the others" \
   "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q --section scorecard
 has_row '200ms .*\(unstable\)[ -]*'

@@ -1,0 +1,37 @@
+#include "analysis/exact/only_bounded.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include "analysis/stats/known_metrics.hpp"
+
+namespace nines::analysis {
+
+bool has_only_bounded_quorum(const world::Options& options) {
+  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
+    const world::Healing& healing = options.clusters[c].members.healing;
+    if (!healing.replaces_after && !healing.removes_after) continue;
+    const Model model = model_of(options).value();
+    if (is_only_bounded(QuorumSolver(model, c).some_lost(laws_of(model)), 0)) return true;
+  }
+  return false;
+}
+
+void keep_only_bounds(const std::string& prefix, Metrics& metrics) {
+  constexpr std::array<std::string_view, 5> at_least{named::uptime_all, named::uptime_mean, named::uptime_any, named::nines, named::requests_succeeded};
+  for (Metric& metric : metrics) {
+    if (!metric.name.starts_with(prefix)) continue;
+    const std::string_view name = std::string_view(metric.name).substr(prefix.size());
+    const bool is_uptime = std::ranges::count(at_least, name) > 0;
+    const bool is_loss = name == named::downtime || name == named::downtime_infrastructure || (name.starts_with("quorum_loss.") && name != named::quorum_systemic);
+    if (!is_uptime && !is_loss) continue;
+    metric.value.reset();
+    metric.band_low.reset();
+    metric.band_high.reset();
+    (is_uptime ? metric.high : metric.low).reset();
+    metric.method = "only a bound, so use --method simulate: " + metric.method;
+  }
+}
+
+}  // namespace nines::analysis

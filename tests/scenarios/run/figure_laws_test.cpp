@@ -1,0 +1,162 @@
+// Figures that must agree with arithmetic, with each other and with simulated failures, over drawn designs.
+#include <cmath>
+#include <cstdint>
+#include <memory>
+#include <random>
+#include <string>
+#include <vector>
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+
+#include "analysis/report/scorecard/standing.hpp"
+#include "analysis/report/detail/verdict.hpp"
+#include "analysis/stats/known_metrics.hpp"
+#include "analysis/why/recovery.hpp"
+#include "models/world/simulate.hpp"
+#include "scenarios/run/bill/cost_answer.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/figures/design_scope.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
+#include "scenarios/run/figures/recovery.hpp"
+#include "scenarios/run/translate/disks.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "tests/scenarios/run/library.hpp"
+#include "tests/support/seeds.hpp"
+
+namespace nines::scenarios::figure_laws_test {
+
+namespace named = analysis::named;
+using testing::HasSubstr;
+
+// The figures of single faults, which need neither the solver nor a simulation.
+analysis::Metrics single_faults_of(const Scenario& scenario) {
+  const world::Options world = to_world(scenario);
+  analysis::Metrics all = FaultImpacts(scenario, world).metrics(world);
+  for (analysis::Metric& metric : recovery_metrics(world, 0, "")) all.push_back(std::move(metric));
+  return all;
+}
+
+double value_in(const analysis::Metrics& metrics, const std::string& name) {
+  const analysis::Metric* found = analysis::find(metrics, name);
+  if (found == nullptr || !found->value) throw std::runtime_error("no value of " + name);
+  return *found->value;
+}
+
+// One group in three zones, with the single failure mode "it".
+Scenario one_group(const std::string& cluster, const std::string& fault, const std::vector<Setting>& settings = {}) {
+  const std::string text = fmt::format(
+      "apiVersion: nines/v1\nkind: Scenario\nmetadata: {{name: group}}\ncatalogs: {{faults: none}}\n"
+      "topology:\n  regions: [{{name: us-east-1, zones: [a, b, c]}}]\n  nodePools: {{main: {{zones: us-east-1/*, nodes: 4}}}}\n"
+      "cluster: {{partitions: 1, load: none, {}}}\nfaults: {{it: {{scope: node, effect: stop, {}}}}}\n",
+      cluster, fault);
+  return read_scenario(text, "group.yaml", embedded_catalogs(), settings).value();
+}
+
+TEST(FigureLaws, UndoingADeletionLosesTheWorkUntilItIsNoticed) {
+  std::mt19937_64 random(testing_worlds::test_seed());
+  for (int i = 0; i < 10; ++i) {
+    const std::string name = i % 2 == 0 ? "camunda-three-zones" : "etcd-three-zones";
+    const std::uint64_t noticed_h = 1 + random() % 48, every_h = 1 + random() % 24;
+    const analysis::Metrics metrics = single_faults_of(
+        library(name, {{"operations.backup.every", fmt::format("{}h", every_h)}, {"operations.backup.noticed", fmt::format("{}h", noticed_h)}}));
+    const double noticed_s = 3600 * static_cast<double>(noticed_h);
+    EXPECT_NEAR(value_in(metrics, "loss.deletion.data"), value_in(metrics, "rpo.backup.max") + noticed_s, 1e-3);
+    EXPECT_NEAR(value_in(metrics, "rpo.data-deletion"), value_in(metrics, "rpo.backup") + noticed_s, 1e-3);
+  }
+}
+
+TEST(FigureLaws, AddingABackupNeverMakesADesignLessSafe) {
+  for (const char* name : {"camunda-single-node", "camunda-three-zones", "etcd-three-zones", "kafka-three-zones"})
+    for (const char* every : {"1h", "24h", "7days"}) {
+      const analysis::DesignStanding without(single_faults_of(library(name)), {});
+      const analysis::DesignStanding with(single_faults_of(library(name, {{"operations.backup.every", every}})), {});
+      EXPECT_THAT(given_up(with, without), testing::IsEmpty()) << name << ' ' << every;
+      EXPECT_TRUE(is_safer(with, without)) << name << ' ' << every;
+    }
+}
+
+double simulated_election_s(const world::Options& world) {
+  const auto plan = std::make_shared<const world::Plan>(world);
+  double sum_s = 0, count = 0;
+  for (std::uint64_t year = 0; year < 4; ++year)
+    for (const world::Failover& failover : world::simulate(plan, testing_worlds::test_seed(), year).failovers) {
+      sum_s += seconds(failover.duration);
+      ++count;
+    }
+  return sum_s / count;
+}
+
+// Each mean is of about 200 elections, so its error is far below the margin of the formula.
+TEST(FigureLaws, AnElectionGrowsWithTheRoundTripAsSimulatedOnesDo) {
+  for (const std::string profile : {"etcd-3.6", "consul-1", "nats-2.14", "redpanda-24", "tikv", "cockroachdb", "kafka-kraft-4"}) {
+    double shorter_s = 0;
+    for (const char* rtt : {"1ms", "80ms", "200ms"}) {
+      const world::Options world = to_world(one_group("brokers: 3, replication: 3, profile: " + profile, "rate: 50/year, duration: 5min", {{"rtt", rtt}}));
+      const double stated_s = analysis::Recoveries(world, 0).after(world.modes.front()).value().time.value().mean.value;
+      const double seen_s = simulated_election_s(world);
+      EXPECT_NEAR(stated_s, seen_s, 0.35 * seen_s) << profile << ' ' << rtt;
+      EXPECT_GT(stated_s, std::exchange(shorter_s, stated_s)) << profile << ' ' << rtt;
+    }
+  }
+}
+
+TEST(FigureLaws, AVerdictSaysThatClientsTakeLongerThanItsTarget) {
+  const auto said = [](const char* requirements) {
+    const Scenario scenario = library("camunda-three-zones", {{"expect", requirements}});
+    return verdict_said(with_scope({.requirements = 1}, scenario, scenario.expect, single_faults_of(scenario)));
+  };
+  EXPECT_THAT(said("[loss.zone.seconds <= 2min]"), HasSubstr("Some clients need 2.6 min"));
+  EXPECT_THAT(said("[rto.zone-outage <= 2min]"), HasSubstr("Some clients need 2.6 min"));
+  EXPECT_EQ(said("[loss.zone.seconds <= 3min]"), "It meets every requirement.");
+}
+
+// Consul removes dead servers, so it takes three faults to stop four of them. The solver only bounds that.
+TEST(FigureLaws, AnEstimateThatIsOnlyBoundedIsNeverReported) {
+  const Scenario scenario = one_group("profile: consul-1, brokers: 4, replication: 4", "rate: 12/year, duration: 12h");
+  const auto metrics_by = [&](Request::Method method) {
+    return Evaluator().evaluate(scenario, {.method = method, .replications = 300}).report().metrics;
+  };
+  const analysis::Metrics simulated = metrics_by(Request::Method::simulate), solved = metrics_by(Request::Method::exact);
+  EXPECT_DOUBLE_EQ(value_in(simulated, named::downtime), value_in(simulated, "downtime.simulated"));
+  EXPECT_EQ(value_in(metrics_by(Request::Method::automatic), named::downtime), value_in(simulated, named::downtime));
+  const analysis::Metric* bound = analysis::find(solved, named::downtime);
+  ASSERT_NE(bound, nullptr);
+  EXPECT_FALSE(bound->value || bound->low);
+  EXPECT_GT(bound->high, value_in(simulated, named::downtime));
+}
+
+double cost_of(const char* part, const std::vector<Setting>& settings) {
+  const Scenario scenario = library("kafka-three-zones", settings);
+  analysis::Metrics metrics;
+  CostAnswer(scenario).put_into(metrics);
+  return value_in(metrics, part);
+}
+
+// AWS charges half of its usual price between us-east-1 and us-east-2.
+TEST(FigureLaws, BackupsPayThePriceOfTheirRoute) {
+  const auto to = [](const char* region) {
+    return cost_of("cost.traffic", {{"operations.backup.every", "24h"}, {"operations.recoveryRegion", region}}) - cost_of("cost.traffic", {});
+  };
+  EXPECT_GT(to("us-east-2"), 0);
+  EXPECT_NEAR(to("us-west-2"), 2 * to("us-east-2"), 0.1);
+}
+
+TEST(FigureLaws, IncrementalBackupsStoreEachByteOnce) {
+  const auto storage = [](const char* kept) {
+    return cost_of("cost.storage", {{"cluster.footprint.retention", "3days"}, {"operations.backup.every", "24h"}, {"costs.backups.kept", kept}});
+  };
+  const double first = storage("1") - cost_of("cost.storage", {{"cluster.footprint.retention", "3days"}});
+  EXPECT_NEAR(storage("7") - storage("1"), 6 * first / 3, 0.05 * first);
+}
+
+TEST(FigureLaws, ADiskFillsMoreSlowlyWhenSomeTopicsHaveReachedTheirRetention) {
+  BrokerDisk disk{.name = {}, .pool = {}, .replicas = 3, .log_per_s = 3};
+  EXPECT_DOUBLE_EQ(disk.time_to_hold_s(90), 30);
+  disk.retained_s = {10, 20, 1000};
+  EXPECT_DOUBLE_EQ(disk.time_to_hold_s(15), 5);
+  EXPECT_DOUBLE_EQ(disk.time_to_hold_s(90), 60);
+  EXPECT_TRUE(std::isinf(disk.time_to_hold_s(2000)));
+}
+
+}  // namespace nines::scenarios::figure_laws_test
