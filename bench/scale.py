@@ -11,6 +11,7 @@ NINES is the program; build/release/nines by default.
 import argparse
 import concurrent.futures
 import dataclasses
+import itertools
 import json
 import math
 import os
@@ -42,6 +43,18 @@ faults:
   region-outage: {rate: 1/year}
   wipe: {scope: node, effect: replace, rate: 6/year, duration: 20h, source: assumption}
 simulation: {replications: 200, seed: 27}
+"""
+
+# One Raft group with one kind of fault, so that the time is the engine's own.
+CRASHES = """apiVersion: nines/v1
+kind: Scenario
+metadata: {name: one-group}
+catalogs: {faults: none}
+topology:
+  regions: [{name: here, zones: [a]}]
+  nodePools: {members: {zones: here/*, nodes: 3}}
+cluster: {profile: zeebe-8.9, brokers: 3, partitions: 1, replication: 3}
+faults: {crash: {scope: node, effect: stop, rate: 4.383/year, duration: {exponential: {mean: 1h}}}}
 """
 
 
@@ -93,6 +106,33 @@ cluster: {{profile: kafka-4, brokers: 3, partitions: 12, replication: 3, topics:
 SHOP = "advise --region frankfurt --load 20,000/day --tasks 8 --jobs 1"
 DRILL = "incident etcd-three-zones --fault node-loss --observed"
 DEMO = f"run camunda-three-zones {SOLVE}"
+ONE_GROUP = "run one-group.yaml --years 100 --replications 600 --jobs 1"
+PROFILES = os.path.join(HERE, "..", "scenarios", "catalog", "profiles")
+WIDE_FAULTS = ("site-loss", "zone-loss", "neighbours-loss", "region-outage", "data-deletion", "operator-error", "operator-slip", "common-software",
+               "exporter-stuck")
+
+
+def profile_scenarios() -> dict[str, str]:
+    """Every built-in profile in three zones, by file name: with and without load, and with and without the faults that stop the whole cluster."""
+    files = {}
+    for file_name in sorted(os.listdir(PROFILES)):
+        profile = file_name.removesuffix(".yaml")
+        with open(os.path.join(PROFILES, file_name)) as file:
+            partitions = 1 if "\ngroups: {value: one" in file.read() else 3
+        loads = {"idle": "none", "loaded": "{processInstances: 5/s}" if profile.startswith("zeebe") else "{appends: 100/s}"}
+        faults = {"all": "", "own": ", ".join(f"{name}: off" for name in WIDE_FAULTS)}
+        for load, which in itertools.product(loads, faults):
+            files[f"profile-{profile}-{load}-{which}"] = f"""apiVersion: nines/v1
+kind: Scenario
+metadata: {{name: profile}}
+topology:
+  regions: [{{name: us-east-1, zones: [a, b, c]}}]
+  nodePools: {{main: {{zones: us-east-1/*, nodes: 3, type: m6i.2xlarge}}}}
+cluster: {{profile: {profile}, brokers: 3, partitions: {partitions}, replication: 3, load: {loads[load]}}}
+faults: {{{faults[which]}}}
+"""
+    return files
+
 
 # The widest intervals are those of sampling the whole cluster in every run, with each chunk of a snapshot.
 CASES = [
@@ -118,6 +158,8 @@ CASES = [
     Case("advise-growth", f"{SHOP} --growth 40% --platform kubernetes,vm", 3, SHOP),
     Case("observed-million", f"{DRILL} 1000000.csv", 12, f"{DRILL} 100000.csv", most_mb=500),
     *(Case(f"long-cuts-{product}", with_cuts(product, "2days"), 1.5, with_cuts(product, "1h")) for product in ("kafka", "nats")),
+    Case("one-group", ONE_GROUP, 15, DEMO),
+    *(Case(name, f"run {name}.yaml {SOLVE}", 15, DEMO) for name in profile_scenarios()),
 ]
 
 
@@ -161,7 +203,8 @@ def timed(program: str, command: str, folder: str) -> Run:
         words = [os.path.join(folder, word) if word.endswith((".yaml", ".csv")) else word for word in command.split()]
         process = subprocess.Popen([program, *words], cwd=own, stdout=out, stderr=subprocess.DEVNULL)
         _, status, usage = os.wait4(process.pid, 0)
-        if os.waitstatus_to_exitcode(status) not in (0, 4, 7):
+        is_refused = os.waitstatus_to_exitcode(status) == 3 and "profile-kafka-4" in command  # The solver does not know in-sync replicas.
+        if os.waitstatus_to_exitcode(status) not in (0, 4, 7) and not is_refused:
             sys.exit(f"{program} {command} ended with {os.waitstatus_to_exitcode(status)}")
         out.seek(0)
         return Run(usage.ru_utime + usage.ru_stime, usage.ru_maxrss * 1024 / 1e6, out.read())
@@ -224,7 +267,7 @@ def main() -> int:
     os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
     with tempfile.TemporaryDirectory() as folder:
         files = {"hung": scenario(3) + HUNG_DISKS, "lost-disks": LOST_DISKS, "queues-60": far_queues(60), "queues-180": far_queues(180)}
-        files |= {f"kafka-{days}": kafka(days) for days in ("7days", "14days")}
+        files |= {f"kafka-{days}": kafka(days) for days in ("7days", "14days")} | {"one-group": CRASHES} | profile_scenarios()
         for name, text in (files | {str(size): scenario(size) for size in (3, *SIZES, 2000)}).items():
             with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
                 file.write(text)

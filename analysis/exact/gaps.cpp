@@ -354,6 +354,7 @@ class GapSampler::Life {
   Rest run(const std::shared_ptr<const world::Plan>& plan, std::vector<Trial> trials, std::vector<Excess>& sums);
   // Adds what the fault costs to `sums`, which is by cluster.
   void strike(const Rest& rest, const Trial& trial, const failure::Mode& fault, Excess* sums);
+  std::uint64_t events() const { return events_; }
 
  private:
   // True in lives that are so far apart, from a random first one on. `purpose` chooses that one.
@@ -369,6 +370,7 @@ class GapSampler::Life {
   const Window* window_ = nullptr;
   double whole_weight_ = 0;              // 0: the whole cluster is not simulated beside the window.
   std::optional<world::World> scratch_;  // A copy of a world whose memory is used again.
+  std::uint64_t events_ = 0;             // The protocol events that were simulated so far.
 };
 
 // The streams are numbered apart from the replications of a simulation with the same seed.
@@ -466,8 +468,10 @@ void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const f
   const Instant at = since + trial.phase;
   const Thinning thinning = fault.effect == Effect::lossy ? Thinning(at, at + trial.lasts, followed_at_least, trial.followed) : Thinning{};
   std::vector<Instant> stopped;
+  const std::uint64_t events_before = scratch_->events();
   const world::Record record = fault.rollout ? inject_update(*scratch_, at, trial.mode, fault, trial.begins.a, trial.followed, stopped)
                                              : trial.inject(*scratch_, at, fault, thinning.followed_until());
+  events_ += scratch_->events() - events_before;
   const auto add = [&](const Excess& excess, Excess& sum) {
     sum.add(excess, trial.weight);
     sum.down.add(excess.down, trial.weight);
@@ -522,10 +526,16 @@ GapSampler::Rest GapSampler::Life::run(const std::shared_ptr<const world::Plan>&
     for (const Trial& trial : take_out([&](const Trial& one) { return last || life.begins(one.mode, one.begins); }))
       strike_scratch(life.rest_in(scratch_, life.next.at), trial, options.modes[trial.mode], sums_of(trial));
   }
+  events_ += life.world.events();
   return rest;
 }
 
 std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept) const {
+  std::uint64_t events = 0;
+  return life(index, times, kept, events);
+}
+
+std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept, std::uint64_t& events) const {
   Life life(*this, index);
   std::vector<Trial> trials = life.draw(times);
   std::vector<Excess> result(modes() * clusters());
@@ -533,6 +543,7 @@ std::vector<Excess> GapSampler::life(std::uint64_t index, const std::vector<std:
   if (std::vector<Trial> wide = life.for_whole(std::move(trials)); !wide.empty())
     rest.whole = std::make_shared<const Rest>(life.run(plan_, std::move(wide), result));
   if (kept != nullptr) *kept = std::make_unique<const Rest>(std::move(rest));
+  events += life.events();
   return result;
 }
 

@@ -57,6 +57,8 @@ class GapSampler {
   // One life: `times[m]` faults of each mode m, every one in a copy of the same instant. Per mode and cluster (mode * clusters() + cluster) the
   // excess per fault, averaged. Lives are independent of each other; equal arguments give equal results, on any thread. `kept`: gets that instant.
   std::vector<Excess> life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept = nullptr) const;
+  // The same. It also adds the number of protocol events that it simulates to `events`.
+  std::vector<Excess> life(std::uint64_t index, const std::vector<std::uint32_t>& times, std::unique_ptr<const Rest>* kept, std::uint64_t& events) const;
   // By cluster: what the faults of mode `m` in that life would have cost, had they been as `fault` says. Not for modes that come regularly.
   std::vector<Excess> again(const Rest& rest, std::uint64_t index, std::size_t m, std::uint32_t times, const failure::Mode& fault) const;
 

@@ -31,6 +31,22 @@ double longest_delay_s(const world::Options& options, std::size_t cluster) {
   return longest;
 }
 
+// The mean time, beyond the shortest timeout, until the timer fires that decides an election. All times are in seconds.
+double random_part_of_timeout(const world::Cluster& cluster, double shortest, double longest) {
+  const raft::Profile& profile = cluster.profile;
+  // A timer that no contact resets is somewhere in its cycle. Its mean remaining time is E[X^2] / (2 E[X]), and it is taken to be uniform.
+  const double range = profile.redraw == raft::Redraw::each_end
+                           ? 2 * (shortest * shortest + shortest * longest + longest * longest) / (3 * (shortest + longest))
+                           : longest - shortest;
+  // If a broker leads several groups, the last of them counts, which is near the middle.
+  const std::size_t voters = cluster.partitions.front().size();
+  if (cluster.partitions.size() > 1 || voters <= 2 || profile.priority_election) return range / 2;
+  // The first follower starts the election. If the others refuse their votes until their own timers fire, a quorum of timers is needed.
+  const bool waits_for_quorum = profile.trust == raft::Trust::own_wait && profile.vote_lease != raft::VoteLease::off;
+  const std::size_t timers = waits_for_quorum ? voters / 2 + 1 : 1;
+  return range * static_cast<double>(timers) / static_cast<double>(voters);
+}
+
 // The last heartbeat travels one way. The pre-vote, the vote and the first commit each take a round trip. With random timeouts, two candidates split
 // the vote if they start within one delay of each other, and then wait again (Ongaro, "Consensus: bridging theory and practice", chapter 9).
 TimeRange exchanges_of_election(const raft::Profile& profile, double round_trip_s) {
@@ -94,6 +110,8 @@ class RestoreMix {
 
 }  // namespace
 
+bool can_be_unseated(const raft::Profile& profile) { return profile.pre_vote == raft::PreVote::off && profile.vote_lease == raft::VoteLease::off; }
+
 Recoveries::Recoveries(const world::Options& options, std::size_t cluster)
     : options_(options),
       cluster_(cluster),
@@ -143,12 +161,9 @@ TimeRange Recoveries::election(int priorities_lost) const {
   const double shortest = seconds(profile_.election_timeout), gossip = seconds(profile_.leader_gone_after);
   const double longest = profile_.timeout_law == raft::TimeoutLaw::fixed ? shortest : seconds(profile_.election_timeout_max);
   const double rounds = profile_.priority_election ? 1 + priorities_lost : 1;
-  // The first of the followers' timers starts the election. If a broker leads several groups, the last of them counts, which is near the middle.
   const world::Cluster& cluster = options_.clusters[cluster_];
-  const auto voters = static_cast<double>(cluster.partitions.front().size());
-  const double position = cluster.partitions.size() == 1 && voters > 2 && !profile_.priority_election ? 1 / voters : 0.5;
-  TimeRange time{rounds * (shortest + position * (longest - shortest)), std::max(0.0, shortest - seconds(profile_.heartbeat + profile_.tick)),
-                 (rounds + 1) * longest + messages_s};
+  TimeRange time{rounds * (shortest + random_part_of_timeout(cluster, shortest, longest)),
+                 std::max(0.0, shortest - seconds(profile_.heartbeat + profile_.tick)), (rounds + 1) * longest + messages_s};
   if (gossip > 0) time.low = std::min(time.low, gossip);
   if (profile_.quiesce_after > 0ns && gossip > 0) {  // The timers of a silent group stand still, and gossip starts its election.
     const double silent = std::max(0.0, 1 - seconds(profile_.quiesce_after) * cluster.load.appends_per_second);
@@ -194,6 +209,7 @@ RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Con
     time = range_of(world::in_sync::stall_after(in_sync->rules, mode, hit.partitions, stall_of(election(0))));
   // The leader can stay if it still reaches a quorum, or if the fault ends before anybody times out.
   if (failure::is_link(mode.scope)) time.low = 0;
+  if (can_be_unseated(profile_) && failure::is_pair(hit.element.scope)) time.high += world::mean_repair_s(mode);
   const TimeRange tail{time.value, 0, 2 * time.high};
   if (!traits(mode.effect).stops) {
     const auto cut_short = [&](double s) { return mode.duration.truncated(0ns, std::min(mode.duration.maximum, from_seconds(s))).sample_mean_s(); };
@@ -264,9 +280,12 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode) const {
 std::optional<Recovery> Recoveries::after(const failure::Mode& mode, const world::Consequence& hit) const {
   if (hit.by == Recovery::By::nothing) return Recovery{.time = RecoveryTime{}};
   Recovery recovery{.by = hit.by, .loss = hit.lost};
-  if (recovery.by == Recovery::By::last_replica && recovery.loss == Recovery::Loss::nothing)
-    return Recovery{.by = recovery.by, .time = forcing()->time};
-  if (recovery.by == Recovery::By::last_replica) return forcing();
+  if (recovery.by == Recovery::By::last_replica) {
+    Recovery forced = forcing().value();
+    if (options_.clusters[cluster_].in_sync)  // The brokers must register again, and empty replicas may have to copy the log.
+      forced.time = summary_of_cases(world::forcing_cases(*world::last_replica_of(options_, cluster_)), restart(mode, hit));
+    return recovery.loss == Recovery::Loss::nothing ? Recovery{.by = recovery.by, .time = forced.time} : forced;
+  }
   if (recovery.loss == Recovery::Loss::last_writes) recovery.lost = options_.clusters[cluster_].in_sync ? lost_in_sync(mode, hit) : last_writes();
   if (recovery.by == Recovery::By::election) {
     recovery.time = by_election(mode, hit);
@@ -274,7 +293,7 @@ std::optional<Recovery> Recoveries::after(const failure::Mode& mode, const world
   }
   if (restore_ != nullptr) add_age_of_copy(*restore_, mode, hit, recovery);
   if (recovery.by == Recovery::By::restore) {
-    recovery.time = by_restore(world::repair_cases(mode), hit.from);
+    recovery.time = by_restore(until_started(mode, hit), hit.from);
   } else if (recovery.by == Recovery::By::failover) {
     add_failover(mode, hit, recovery);
   } else {

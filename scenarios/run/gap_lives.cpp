@@ -97,17 +97,24 @@ bool GapLives::run(std::uint64_t lives) {
 
 void GapLives::run(std::uint64_t first, std::uint64_t count) {
   // Each task writes to its own element. The tasks share the vector, because some of them may still run after this function has returned.
-  const auto lives = std::make_shared<std::vector<std::vector<analysis::Excess>>>(count);
+  struct Life {
+    std::vector<analysis::Excess> excess;
+    std::uint64_t events = 0;
+  };
+  const auto lives = std::make_shared<std::vector<Life>>(count);
   Work work = work_;
   work.first = first;
   work.replications = count;
   work.progress = [count](std::uint64_t done) { note_step_count(done, count); };
   const Simulate simulate = [lives, sampler = sampler_, times = times_, first](std::uint64_t index) {
-    (*lives)[index - first] = sampler.life(index, times);
+    Life& life = (*lives)[index - first];
+    life.excess = sampler.life(index, times, nullptr, life.events);
     return world::Record{};
   };
   const Merge merge = [&](std::uint64_t index, const world::Record&) {
-    for (analysis::GapSum& sum : sums_) sum.add((*lives)[index - first]);
+    const Life& life = (*lives)[index - first];
+    for (analysis::GapSum& sum : sums_) sum.add(life.excess);
+    if (index >= least() && index < analysis::first_pilot) further_events_ += life.events;
   };
   Done done = replicate(simulate, merge, work);
   stop_ = done.stop;

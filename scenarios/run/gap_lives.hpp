@@ -29,6 +29,9 @@ class GapLives {
   // Continues until there are `lives` sampled runs in total. Returns false if it was stopped earlier or a run broke an invariant.
   bool run(std::uint64_t lives);
 
+  // The protocol events of the runs after the first least(). Earlier runs do not count, because they may have been reused.
+  std::uint64_t further_events() const { return further_events_; }
+
   const world::Options& options() const { return question_->world; }
   bool uses_slices() const { return sampler_.uses_slices(); }
   std::uint64_t lives() const { return sums_.front().lives(); }
@@ -53,6 +56,7 @@ class GapLives {
   std::vector<std::uint32_t> times_;
   std::vector<analysis::GapSum> sums_, first_;
   Stop stop_ = Stop::budget;
+  std::uint64_t further_events_ = 0;
 };
 
 }  // namespace nines::scenarios

@@ -52,6 +52,23 @@ struct SolvedQuorums {
   }
 };
 
+// How many protocol events may be spent on precision that nobody has asked for. A small cluster needs about a second for them.
+double most_further_events(const Question& question) {
+  constexpr double of_small_cluster = 6e6;
+  double partitions = 0;
+  for (const world::Cluster& cluster : question.world.clusters) partitions += static_cast<double>(cluster.partitions.size());
+  return question.relative_error ? infinity : of_small_cluster * std::sqrt(std::max(1.0, partitions / analysis::few_partitions));
+}
+
+// Samples in steps until there are `wanted` runs. Returns false if it was stopped, or if the events are spent.
+bool sample_within(double most_events, std::uint64_t wanted, GapLives& lives) {
+  do {
+    const std::uint64_t step = std::max(lives.least(), lives.lives()) * 5 / 4;
+    if (!lives.run(std::min(wanted, step)) || static_cast<double>(lives.further_events()) >= most_events) return false;
+  } while (lives.lives() < wanted);
+  return true;
+}
+
 }  // namespace
 
 void SolvedWorld::keep_gaps(const GapLives& lives) {
@@ -101,7 +118,8 @@ SolvedWorld solve_world(const Question& question, WallTime start, Outcome& outco
   const auto precision = [&] { return quorums.error_of(gaps, SolvedQuorums::Counted::of_sampling); };
   const double most_times = lives.uses_slices() ? 1.5 : infinity;  // The margin of slices may end the sampling before the aim.
   const auto first = static_cast<std::uint64_t>(sampling.share_of_least * static_cast<double>(lives.least()));
-  for (std::uint64_t wanted = first; lives.run(wanted) && wanted < GapLives::most && precision() > aim;) {
+  const double most_events = most_further_events(question);
+  for (std::uint64_t wanted = first; sample_within(most_events, wanted, lives) && wanted < GapLives::most && precision() > aim;) {
     // The measurement stops as soon as the interval is narrow enough. Such an interval misses the true value slightly more often. Simulations have
     // shown that 10 % more width compensates for that.
     gaps.wider = 1.1;

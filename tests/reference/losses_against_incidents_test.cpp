@@ -1,11 +1,13 @@
 // Plays the fault of each row of the table of losses, command by command, and compares what clients see with the row. The table follows from rules;
-// the incident simulates Raft and every command. --all takes the whole library and 60 drawn scenarios. NINES_DRAWN=FIRST-LAST chooses others.
+// the incident simulates Raft and every command. The row's RTO and RPO are compared with the means of many histories of that fault.
+// --all takes the whole library and 100 drawn scenarios. NINES_DRAWN=FIRST-LAST chooses others.
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
 #include <iostream>
 #include <numeric>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -21,6 +23,7 @@
 #include "models/world/clients/requests.hpp"
 #include "models/world/simulate.hpp"
 #include "models/world/site.hpp"
+#include "scenarios/fuzz/dice.hpp"
 #include "scenarios/incident/incident_outages.hpp"
 #include "scenarios/run/figures/impact_metrics.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -66,28 +69,70 @@ BrokerId first_controller(const world::Options& world, std::uint64_t seed) {
   return world.clusters.front().in_sync.value().controllers.at(testing_worlds::Stage(world, seed, 0).world.group(PartitionId{0U}).writer());
 }
 
-// People and elections take random times, and the table has their means. So the history is the one whose outages are nearest to the mean of many.
+// One simulated course of an incident's fault.
+struct History {
+  std::uint64_t seed = 0;
+  double down_s = 0;                   // The sum over all partitions.
+  double recovery_s = 0;               // The longest outage of a partition.
+  std::optional<double> backup_age_s;  // The age of the backup that was restored, if there was a restore.
+};
+
+History history_of(const world::Record& record, std::uint64_t seed) {
+  History history{.seed = seed, .backup_age_s = {}};
+  for (const world::Outage& outage : record.outages) {
+    history.down_s += seconds(outage.end - outage.start);
+    if (outage.is_rebalancing || outage.phase == world::Phase::access || outage.phase == world::Phase::full_disk) continue;
+    history.recovery_s = std::max(history.recovery_s, seconds(outage.end - outage.start));
+  }
+  if (!record.restorations.empty()) history.backup_age_s = seconds(record.restorations.front().lost - record.restorations.front().backup);
+  return history;
+}
+
 // A single partition may have its leader anywhere. The row names the worst case, so only histories with its leaders count.
-std::uint64_t typical_seed(const Scenario& scenario, const Incident& incident, const analysis::ClientImpact& impact) {
-  constexpr std::size_t histories = 24, most_tries = 1000;
+std::vector<History> histories_of(const Scenario& scenario, const Incident& incident, const analysis::ClientImpact& impact) {
+  constexpr std::size_t count = 24, most_tries = 1000;
   const world::Options world = world_of(scenario, incident);
-  const std::uint64_t first = histories * testing_worlds::test_seed();
-  std::vector<std::pair<std::uint64_t, double>> down_s;  // By seed.
-  double sum_s = 0;
+  const std::uint64_t first = count * testing_worlds::test_seed();
+  std::vector<History> all;
   const BrokerId controller = worst_controller(world, incident.cluster, impact);
-  for (std::uint64_t seed = first; down_s.size() < histories && seed < first + most_tries; ++seed) {
+  for (std::uint64_t seed = first; all.size() < count && seed < first + most_tries; ++seed) {
     if (controller.exists() && first_controller(world, seed) != controller) continue;
     const world::Record record = world::simulate(world, seed, 0);
-    if (!has_succession(record, PartitionId{world::first_partition_of(world, incident.cluster)}, impact.succession)) continue;
-    double one_s = 0;
-    for (const world::Outage& outage : record.outages) one_s += seconds(outage.end - outage.start);
-    down_s.emplace_back(seed, one_s);
-    sum_s += one_s;
+    if (has_succession(record, PartitionId{world::first_partition_of(world, incident.cluster)}, impact.succession))
+      all.push_back(history_of(record, seed));
   }
-  EXPECT_EQ(down_s.size(), histories) << "the leaders of the row hardly ever lead";
-  if (down_s.empty()) return first;
-  const double mean_s = sum_s / static_cast<double>(down_s.size());
-  return std::ranges::min_element(down_s, {}, [&](const auto& one) { return std::fabs(one.second - mean_s); })->first;
+  EXPECT_EQ(all.size(), count) << "the leaders of the row hardly ever lead";
+  return all;
+}
+
+// People and elections take random times, and the table has their means. So the history is the one whose outages are nearest to the mean of many.
+std::uint64_t typical_seed(const std::vector<History>& histories) {
+  double mean_s = 0;
+  for (const History& one : histories) mean_s += one.down_s / static_cast<double>(histories.size());
+  return std::ranges::min(histories, {}, [&](const History& one) { return std::fabs(one.down_s - mean_s); }).seed;
+}
+
+// The whole sample has about 500 such comparisons. With 5 standard errors of 24 values, it raises a false alarm in about 1 of 40 runs.
+void expect_mean_within(const analysis::TimeRange& stated, const std::vector<double>& seen_s, const std::string& what) {
+  const auto count = static_cast<double>(seen_s.size());
+  const double mean = std::accumulate(seen_s.begin(), seen_s.end(), 0.0) / count;
+  const double variance = std::max(0.0, std::inner_product(seen_s.begin(), seen_s.end(), seen_s.begin(), 0.0) / count - mean * mean);
+  const double margin = 5 * std::sqrt(variance / (count - 1));
+  const std::string line =
+      fmt::format("{}: stated {:.4g} s ({:.4g} to {:.4g}), simulated {:.4g} s +- {:.2g}", what, stated.value, stated.low, stated.high, mean, margin);
+  std::cout << "  " << line << '\n';
+  EXPECT_GE(mean + margin, stated.low) << line;
+  EXPECT_LE(mean - margin, stated.high) << line;
+}
+
+void expect_recovery_as_in(const std::vector<History>& histories, const analysis::Recovery& stated) {
+  std::vector<double> recoveries_s, ages_s;
+  for (const History& one : histories) {
+    if (one.recovery_s > 0) recoveries_s.push_back(one.recovery_s);
+    if (one.backup_age_s) ages_s.push_back(*one.backup_age_s);
+  }
+  if (stated.time && recoveries_s.size() > 2) expect_mean_within(stated.time->mean, recoveries_s, "RTO");
+  if (stated.loss == world::DataLost::since_copy && ages_s.size() > 2) expect_mean_within(stated.lost, ages_s, "RPO");
 }
 
 // A row of the table, and the mode that it shows.
@@ -114,7 +159,9 @@ Incident incident_of(const Scenario& scenario, const Case& row) {
 
 void expect_as_in_incident(const Scenario& scenario, const Case& row, double election_s) {
   const Incident incident = incident_of(scenario, row);
-  const auto played = play(scenario, incident, typical_seed(scenario, incident, row.of->impacts.front()));
+  const std::vector<History> histories = histories_of(scenario, incident, row.of->impacts.front());
+  ASSERT_FALSE(histories.empty());
+  const auto played = play(scenario, incident, typical_seed(histories));
   ASSERT_TRUE(played) << played.error().why;
   const std::vector<analysis::Cell> seen = requests_sheet(*played, scenario.clusters[row.cluster], "").rows.at(0);
   const analysis::ClientImpact& impact = row.of->impacts.front();
@@ -127,6 +174,8 @@ void expect_as_in_incident(const Scenario& scenario, const Case& row, double ele
     EXPECT_LE(stated, found + allowed) << what;
     EXPECT_GE(impact.may_last_longer() ? found : stated, found - allowed) << what;
   }
+  // Clusters that share a zone start as slowly as the slowest of them, but an incident simulates only one.
+  if (!impact.may_last_longer() && scenario.clusters.size() == 1) expect_recovery_as_in(histories, impact.recovery);
   // Within one election, chance decides which cause ends last.
   const bool is_clear = std::min(impact.time.value, seen_s) > election_s && !impact.may_last_longer();
   // It also decides whether an empty majority elects itself, for which the row says "up to all".
@@ -309,7 +358,7 @@ std::vector<std::string> library_sample() {
 }
 
 std::vector<int> drawn_sample() {
-  int first = 1, last = testing_worlds::takes_whole_samples() ? 30 : 3;
+  int first = 1, last = testing_worlds::takes_whole_samples() ? 50 : 3;
   const char* range = std::getenv("NINES_DRAWN");
   if (range != nullptr) {
     char* rest = nullptr;
@@ -326,14 +375,25 @@ class LossesOfLibrary : public testing::TestWithParam<std::string> {};
 TEST_P(LossesOfLibrary, AgreeWithIncidents) { EXPECT_GT(compare_rows(library(GetParam())), 0); }
 INSTANTIATE_TEST_SUITE_P(Scorecard, LossesOfLibrary, testing::ValuesIn(library_sample()));
 
+// A drawn scenario with a round trip of 1 to 300 ms between its sites, and with up to two days until a deletion is noticed.
+Scenario with_distance(const std::string& text, std::uint64_t number) {
+  fuzz::Dice dice(number, 127);
+  // An incident always begins at the same hour of the week, but the table has the mean wait for people.
+  std::vector<Setting> settings{{"operations.coverage", "24x7"}};
+  const Scenario near = read_scenario(text, "drawn.yaml", embedded_catalogs(), settings).value();
+  const world::Options world = to_world(near);
+  if (world::site_of(world).zones.size() > 1) settings.push_back({"rtt", fmt::format("{:.1f}ms", dice.magnitude(1.0, 300.0))});
+  if (const world::BackupRestore* restore = world::restore_of(world, 0); restore != nullptr && restore->has_backups)
+    settings.push_back({"operations.backup.noticed", fmt::format("{}h", dice.between(1, 48))});
+  return read_scenario(text, "drawn.yaml", embedded_catalogs(), settings).value();
+}
+
 class LossesOfDrawn : public testing::TestWithParam<int> {};
 TEST_P(LossesOfDrawn, AgreeWithIncidents) {
-  const std::string text = reference::drawn_scenario(static_cast<std::uint64_t>(GetParam()));
+  const auto number = static_cast<std::uint64_t>(GetParam());
+  const std::string text = reference::drawn_scenario(number);
   SCOPED_TRACE(text);
-  // An incident always begins at the same hour of the week, but the table has the mean wait for people.
-  const auto scenario = read_scenario(text, "drawn.yaml", embedded_catalogs(), {{"operations.coverage", "24x7"}});
-  ASSERT_TRUE(scenario);
-  EXPECT_GT(compare_rows(*scenario), 0);
+  EXPECT_GT(compare_rows(with_distance(text, number)), 0);
 }
 INSTANTIATE_TEST_SUITE_P(Scorecard, LossesOfDrawn, testing::ValuesIn(drawn_sample()));
 

@@ -112,12 +112,10 @@ class ClusterImpacts {
     return first;
   }
 
-  // Without pre-votes and vote leases, the replicas at the ends of a cut unseat each other until a third one wins.
   bool may_elect_again(const failure::Mode& mode, const Consequence& hit, const ClientImpact& impact) const {
     const world::Cluster& cluster = plan_.options.clusters[cluster_];
-    const bool can_be_unseated = cluster.profile.pre_vote == raft::PreVote::off && cluster.profile.vote_lease == raft::VoteLease::off;
     const bool ends_early = impact.time.value > 0 && impact.time.value < world::mean_repair_s(mode);
-    return can_be_unseated && cluster.writes.is_majority() && ends_early && failure::is_pair(hit.element.scope);
+    return can_be_unseated(cluster.profile) && cluster.writes.is_majority() && ends_early && failure::is_pair(hit.element.scope);
   }
 
   // With the preferred leaders.

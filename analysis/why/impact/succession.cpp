@@ -4,6 +4,7 @@
 #include <functional>
 #include <utility>
 
+#include "analysis/why/recovery.hpp"
 #include "models/quorum/quorum.hpp"
 #include "models/world/clients/ways.hpp"
 
@@ -82,7 +83,7 @@ bool Successions::is_outdated(const Replicas& replicas, const Replica& leader, c
 // end with one of the replicas that reach the most others.
 std::vector<const Replica*> Successions::candidates(const Replicas& replicas, const Replica& leader) const {
   std::ptrdiff_t needed = cluster_.needed_of(replicas);
-  const bool is_safe = cluster_.profile.pre_vote != raft::PreVote::off || cluster_.profile.vote_lease != raft::VoteLease::off;
+  const bool is_safe = !can_be_unseated(cluster_.profile);
   if (!is_safe)
     for (const Replica& one : replicas) needed = std::max(needed, reached(replicas, one));
   if (reached(replicas, leader) >= needed) return {&leader};

@@ -12,8 +12,8 @@ namespace {
 using clients::Cause;
 
 // What ends an outage that lacks a quorum.
-Cause way_back_from(const Outage& outage, std::size_t cluster, std::span<const failure::Change> changes,
-                    const Record& record) {
+Cause way_back_from(const Outage& outage, const Options& options, std::size_t cluster,
+                    std::span<const failure::Change> changes, const Record& record) {
   const auto is_within = [&](Instant at) { return outage.start <= at && at <= outage.end; };
   for (const Step& step : record.steps) {
     if (step.cluster != cluster || !is_within(step.at)) continue;
@@ -22,8 +22,10 @@ Cause way_back_from(const Outage& outage, std::size_t cluster, std::span<const f
     return step.procedure == Step::Of::failover ? Cause::failover : Cause::forced_restart;
   }
   const std::span<const DataLoss> losses = of_partition(record.data_losses, outage.partition.value);
-  const auto damages_disks = [](const failure::Change& change) {
-    return traits(change.effect).damages_disks();
+  // In-sync replicas that lose the end of their logs go on with the rest.
+  const auto damages_disks = [&](const failure::Change& change) {
+    const failure::EffectTraits does = traits(change.effect);
+    return options.clusters[cluster].in_sync ? does.disk == failure::DiskDamage::all : does.damages_disks();
   };
   const bool loses_data = std::ranges::any_of(losses, is_within, &DataLoss::at);
   return loses_data && std::ranges::any_of(changes, damages_disks) ? Cause::rebuild : Cause::no_quorum;
@@ -83,7 +85,7 @@ void ClientHistory::add_outages(const Plan& plan, std::size_t cluster,
       case Phase::quorum:
       case Phase::recovery: break;
     }
-    return way_back_from(outage, cluster, changes, record);
+    return way_back_from(outage, plan.options, cluster, changes, record);
   };
   std::set<std::uint32_t> without_quorum;
   for (const Outage& outage : record.outages)

@@ -54,6 +54,7 @@ bool RestoreProcedure::begin(const Controls& world, const failure::Change& chang
     const Instant copied = change.at - *restore.standby->behind;
     restoration.backup = restore.is_lost_with_region ? copied : std::max(copied, restoration.backup);
   }
+  if (mode != nullptr && mode->deletes) restoration.backup -= restore.noticed;  // The fault begins when the mistake is noticed.
   restoration.detected = after(change.at, time_of(world, Draw::detection));
   restoration.decided = after(world.staffed(restore.shift, restoration.detected), time_of(world, Draw::decision));
   team_.due = restoration.decided;

@@ -100,6 +100,7 @@ service:
   leaderBatch: {value: 400us, source: "our measurement (tests/reference/etcd/throughput.csv)"}
   follower: {value: 20us, source: "our measurement (tests/reference/etcd/throughput.csv): 20 us + 250 us a batch"}
   followerBatch: {value: 250us, source: "our measurement (tests/reference/etcd/throughput.csv)"}
+  perFollower: {value: 0.045, source: "our measurement (tests/reference/etcd/throughput.csv): with 64 clients, the leader of five members needs 9 % more CPU for a put than that of three, in the median of six pairs"}
   gateway: {value: 0, source: "assumption: in the leader's"}
   exporter: {value: 0, source: "etcd exports nothing"}
   exported: {value: 0, source: "etcd exports nothing"}

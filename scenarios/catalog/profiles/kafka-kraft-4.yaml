@@ -94,6 +94,7 @@ service:
   linger: {value: 25ms, source: "Kafka raft/QuorumConfig.java, DEFAULT_QUORUM_LINGER_MS: controller.quorum.append.linger.ms"}
   follower: {value: 20us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   followerBatch: {value: 250us, source: "assumption: as etcd 3.4; nobody measured this system here"}
+  perFollower: {value: 0.045, source: "assumption: as etcd 3.4"}
   gateway: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}
   exporter: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}
   exported: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}

@@ -101,6 +101,7 @@ service:
   leaderBatch: {value: 400us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   follower: {value: 20us, source: "assumption: as etcd 3.4; nobody measured this system here"}
   followerBatch: {value: 250us, source: "assumption: as etcd 3.4; nobody measured this system here"}
+  perFollower: {value: 0.045, source: "assumption: as etcd 3.4"}
   gateway: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}
   exporter: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}
   exported: {value: 0, source: "assumption: as etcd 3.4; nobody measured this system here"}

@@ -53,6 +53,9 @@ struct AppendCosts {
   // Seconds of CPU that Elasticsearch needs for an exported record and one replica of it, and what Optimize adds, on a core of speed 1. 0: the
   // secondary storage is a limit only if the scenario gives its capacity.
   double storage_s{}, optimize_s{};
+  // The costs are those of a group with `replicas` members. Each further follower adds this share to the leader's CPU time.
+  double per_follower{};
+  int replicas = 3;
 };
 
 // The most appends a second that published tests of a product have reached.

@@ -25,6 +25,10 @@ constexpr auto service_fields(const char* fallback) {
       field<Wrap<Cost>, &D::linger>("linger", "", "", "How long the leader gathers entries, from the first of a batch on, before it writes them."),
       field<Wrap<Cost>, &D::follower>("follower", fallback, "", "The CPU time of each follower."),
       field<Wrap<Cost>, &D::follower_batch>("followerBatch", fallback, "", "The CPU time of each follower for each batch that it receives."),
+      field<Wrap<Real<0, 250>>, &D::per_follower>(
+          "perFollower", "", "",
+          "The share by which each further follower raises the leader's CPU time, from three replicas on; fewer replicas lower it. It is 0 if "
+          "only processing or leader is given."),
       field<Wrap<Cost>, &D::gateway>("gateway", fallback, "", "The CPU time of the broker or gateway that accepts the request."),
       field<Wrap<Cost>, &D::exporter>("exporter", fallback, "", "The CPU time of the leader for exporting. It does not count if nothing is exported."),
       field<Wrap<Real<0, 1'000'000>>, &D::exported>(
@@ -76,6 +80,8 @@ void apply(const ServiceDocument& document, AppendCosts& costs) {
   lay_seconds(document.exporter, costs.service.exporter_s);
   lay_seconds(document.storage, costs.storage_s);
   lay_seconds(document.optimize, costs.optimize_s);
+  if (document.processing.given || document.leader.given) costs.per_follower = 0;  // Such costs are for the cluster as it is written.
+  lay(document.per_follower, costs.per_follower);
   lay(document.exported, costs.service.exported);
   lay(document.idle_cores, costs.service.idle_cores);
   lay(document.cpu_share, costs.cpu_share);

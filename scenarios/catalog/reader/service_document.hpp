@@ -15,6 +15,7 @@ struct ServiceDocument {
   Cited<double> exported, idle_cores, cpu_share, least_carried, most_carried;
   Cited<workload::Service::Variability> variability;
   Cited<Duration> storage{}, optimize{}, linger{};
+  Cited<double> per_follower{};
 };
 
 // In a scenario, `service: {processing: 1ms}` overrides values of the profile.

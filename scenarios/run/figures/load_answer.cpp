@@ -84,6 +84,16 @@ void add_band(const Cluster& cluster, double on_fastest, Metric& metric) {
   metric.band_high = std::max(*metric.value, on_fastest) * most;
 }
 
+// A leader with fewer followers sends less. That is no capacity to plan with, because the cluster cannot sustain it when they return.
+void limit_to_healthy(const Metric& healthy, Metric& after_loss) {
+  if (!healthy.value || !after_loss.value || *after_loss.value <= *healthy.value) return;
+  const std::string method = "as without the loss, although fewer replicas would allow more: " + healthy.method;
+  const std::string name = after_loss.name;
+  after_loss = healthy;
+  after_loss.name = name;
+  after_loss.method = method;
+}
+
 // The workload knows no controllers. Without their quorum, partitions stop although they have enough replicas.
 workload::Loss with_controllers(workload::Loss loss, failure::Scope scope, const world::Options& world, std::size_t cluster) {
   if (loss.left.per_s <= 0 || world.clusters[cluster].controllers().empty()) return loss;
@@ -114,6 +124,7 @@ Metrics solve(const Scenario& scenario, const world::Options& world, std::size_t
         loss.looked_at < loss.of ? ", the worst of " + std::to_string(loss.looked_at) + " of " + std::to_string(loss.of) + " tried" : std::string();
     out.push_back(throughput(at + name, loss.left, deployment, "; " + which(loss) + " lost" + tried));
     add_band(cluster, fastest ? worst(*fastest).left.per_s : 0, out.back());
+    limit_to_healthy(out.front(), out.back());
     if (const std::size_t all = deployment.partitions.size(); loss.stopped > 0 && loss.stopped < all)
       out.back().detail = stopped_words(loss.stopped, all, product_of(cluster).words, default_load(cluster).routing);
   };

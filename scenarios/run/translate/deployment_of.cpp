@@ -24,6 +24,8 @@ workload::Service service_of(const Cluster& cluster) {
   for (double* cost : {&service.processing_s, &service.leader_s, &service.leader_batch_s, &service.follower_s, &service.follower_batch_s,
                        &service.gateway_s, &service.exporter_s, &service.exported})
     *cost *= cost == &service.leader_batch_s || cost == &service.follower_batch_s ? 1 : appends;
+  const double of_followers = std::max(0.5, 1 + cluster.costs.per_follower * (cluster.replication - cluster.costs.replicas));
+  for (double* cost : {&service.processing_s, &service.leader_s, &service.leader_batch_s}) *cost *= of_followers;
   service.records = cluster.load.kind == Load::Kind::process_instances ? cluster.load.records_per_instance : service.exported;
   if (!cluster.exports()) service.exporter_s = service.exported = 0;
   if (const std::optional<InSyncProduct>& in_sync = product_of(cluster).in_sync) {

@@ -77,7 +77,8 @@ class Laying {
     if (written.service) given_ = *written.service;
   }
 
-  void times(const workload::Service& fitted) {
+  void times(const workload::Service& fitted, int measured_replicas) {
+    cluster_.costs.replicas = measured_replicas;
     workload::Service& to = cluster_.costs.service;
     time("processing", given_.processing.given, to.processing_s, fitted.processing_s);
     time("leader", given_.leader.given, to.leader_s, fitted.leader_s);
@@ -191,7 +192,7 @@ void resolve_cpu(const ClusterDocument& written, const ProfileEntry& entry, cons
   for (double* cost : {&fit.service.processing_s, &fit.service.leader_s, &fit.service.follower_s, &fit.service.gateway_s, &fit.service.exporter_s})
     *cost /= appends;
   Laying laying(written, cluster, context);
-  laying.times(fit.service);
+  laying.times(fit.service, replication);
   if (exporting) laying.exporter(fit.service.exporter_s);
   laying.idle_cores(fit.idle_cores);
 }
@@ -266,7 +267,7 @@ void resolve_closed_loop(const ClusterDocument& written, const Catalogs& catalog
   service.leader_s *= *speed;
   service.leader_batch_s *= *speed;
   Laying laying(written, cluster, context);
-  laying.times(service);
+  laying.times(service, set_up.replicas);
   laying.exporter(0);
   laying.idle_cores(0);
   laying.whole_core();

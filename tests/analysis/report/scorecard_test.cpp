@@ -46,7 +46,8 @@ std::vector<Design> drawn_designs(std::mt19937_64& random) {
 }
 
 bool is_safer_in_something(const Design& one, const Design& other) {
-  return one.zone_s < other.zone_s || one.lost_s < other.lost_s || one.tolerated > other.tolerated;
+  // Lost data rank before lost time.
+  return std::pair(one.lost_s, one.zone_s) < std::pair(other.lost_s, other.zone_s) || one.tolerated > other.tolerated;
 }
 
 class DrawnScorecards : public testing::TestWithParam<int> {

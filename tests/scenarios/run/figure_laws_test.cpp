@@ -4,6 +4,7 @@
 #include <memory>
 #include <random>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -95,7 +96,7 @@ TEST(FigureLaws, AnElectionGrowsWithTheRoundTripAsSimulatedOnesDo) {
       const world::Options world = to_world(one_group("brokers: 3, replication: 3, profile: " + profile, "rate: 50/year, duration: 5min", {{"rtt", rtt}}));
       const double stated_s = analysis::Recoveries(world, 0).after(world.modes.front()).value().time.value().mean.value;
       const double seen_s = simulated_election_s(world);
-      EXPECT_NEAR(stated_s, seen_s, 0.35 * seen_s) << profile << ' ' << rtt;
+      EXPECT_NEAR(stated_s, seen_s, 0.3 * seen_s) << profile << ' ' << rtt;
       EXPECT_GT(stated_s, std::exchange(shorter_s, stated_s)) << profile << ' ' << rtt;
     }
   }
@@ -124,6 +125,19 @@ TEST(FigureLaws, AnEstimateThatIsOnlyBoundedIsNeverReported) {
   ASSERT_NE(bound, nullptr);
   EXPECT_FALSE(bound->value || bound->low);
   EXPECT_GT(bound->high, value_in(simulated, named::downtime));
+}
+
+TEST(FigureLaws, FollowersLowerTheThroughputAndAFailedZoneNeverRaisesIt) {
+  for (const char* profile : {"etcd-3.4", "etcd-3.6", "consul-1"}) {
+    double with_fewer = HUGE_VAL;
+    for (const char* members : {"3", "5", "7", "9"}) {
+      const Scenario scenario = library("etcd-three-zones", {{"cluster.profile", profile}, {"members", members}});
+      const Evaluation evaluation = Evaluator().evaluate(scenario, {.method = Request::Method::exact});
+      const double healthy = evaluation.metric(0, named::throughput_healthy).value().value.value();
+      EXPECT_LT(healthy, std::exchange(with_fewer, healthy)) << profile << ' ' << members;
+      EXPECT_LE(evaluation.metric(0, named::throughput_zone_lost).value().value.value(), healthy) << profile << ' ' << members;
+    }
+  }
 }
 
 double cost_of(const char* part, const std::vector<Setting>& settings) {

@@ -182,7 +182,7 @@ double simulated_outage_s(world::Options world) {
   for (const topology::Zone& zone : world.topology.zones) {
     world.script = {{.at = 1min, .mode = "it", .on = {zone.name}, .duration = 10min}};
     double sum = 0, outages = 0;
-    for (std::uint64_t r = 0; r < 20; ++r) {
+    for (std::uint64_t r = 0; r < 100; ++r) {  // With few runs, one split vote would make its zone the worst.
       Instant end{};
       for (const world::Outage& outage : world::simulate(world, 1, r).outages) end = std::max(end, outage.end);
       if (end == Instant{}) continue;

@@ -21,6 +21,7 @@
     cluster.service.linger: 20ms
     cluster.service.follower: 2ms
     cluster.service.followerBatch: 2ms
+    cluster.service.perFollower+cluster.replication: [0.2, 1]
     cluster.service.gateway: 2ms
     cluster.service.exporter: 2ms
     cluster.service.idleCores: 1
