@@ -9,7 +9,7 @@
 #include <boost/math/special_functions/gamma.hpp>
 
 #include "analysis/exact/detail/mode_losses.hpp"
-#include "analysis/exact/only_bounded.hpp"
+#include "analysis/exact/procedures/only_bounded.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/clients/response.hpp"
 

@@ -96,7 +96,7 @@ std::string markdown(const ShortAnswer& answer, const std::string& heading) {
   for (const std::string& alarm : answer.alarms) out += "> **" + escaped(alarm) + "**\n\n";
   if (answer.board) out += board::markdown(*answer.board);
   const std::string emphasis = answer.board ? "" : "**";
-  for (const std::string& sentence : answer.sentences) out += emphasis + escaped(sentence) + emphasis + "\n\n";
+  for (const std::string& sentence : answer.sentences) out.append(emphasis).append(escaped(sentence)).append(emphasis).append("\n\n");
   if (!answer.lines.empty()) out += "| | |\n|---|---|\n";
   for (const AnswerLine& line : answer.lines) out += "| " + escaped(line.figure) + " | " + escaped(line.words) + " |\n";
   return out + (answer.lines.empty() ? "" : "\n") + markdown(answer.losses) + markdown(answer.table);

@@ -79,13 +79,12 @@ analysis::ShortAnswer answer_from(const std::string& json) {
                             .topic = value_named<AnswerLine::Topic>(topic_words, line.value("topic", ""))});
   if (parts.contains("table")) answer.table = answer_table_from(parts.at("table"));
   if (parts.contains("losses")) answer.losses = answer_table_from(parts.at("losses"));
-  answer.board = board_in(parts);
+  answer.board = stored_board(parts.value("board", nlohmann::json()).dump());
   return answer;
 }
 
-std::shared_ptr<const analysis::board::Board> board_in(const nlohmann::json& stored) {
-  if (!stored.contains("board") || stored.at("board").is_null()) return nullptr;
-  return std::make_shared<const analysis::board::Board>(analysis::board::board_from(stored.at("board").dump()));
+std::shared_ptr<const analysis::board::Board> stored_board(const std::string& json) {
+  return json == "null" ? nullptr : std::make_shared<const analysis::board::Board>(analysis::board::board_from(json));
 }
 
 }  // namespace nines::scenarios

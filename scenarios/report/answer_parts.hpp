@@ -4,8 +4,6 @@
 #include <memory>
 #include <string>
 
-#include <nlohmann/json_fwd.hpp>
-
 #include "analysis/report/short_answer.hpp"
 
 namespace nines::scenarios {
@@ -15,7 +13,7 @@ std::string answer_json(const analysis::ShortAnswer& answer);  // Without the ne
 // Also reads `answer_parts` in the JSON of a command. Throws nlohmann::json::exception if the text has another shape.
 analysis::ShortAnswer answer_from(const std::string& json);
 
-// The value of the key "board". Null if there is none.
-std::shared_ptr<const analysis::board::Board> board_in(const nlohmann::json& stored);
+// Reads the value of the key "board", which may be null.
+std::shared_ptr<const analysis::board::Board> stored_board(const std::string& json);
 
 }  // namespace nines::scenarios

@@ -31,7 +31,7 @@ analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   else  // Earlier releases store only sentences.
     result.at("answer").get_to(answer.sentences);
   result.at("title").get_to(answer.title);
-  answer.board = board_in(result);
+  answer.board = stored_board(result.value("board", nlohmann::json()).dump());
   return answer;
 }
 

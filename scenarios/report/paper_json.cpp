@@ -40,7 +40,7 @@ Paper paper_from(const std::string& json) {
   nlohmann::json all = Paper{};  // Papers of earlier releases lack some members.
   all.merge_patch(nlohmann::json::parse(json));
   auto paper = all.get<Paper>();
-  paper.board = board_in(all);
+  paper.board = stored_board(all.value("board", nlohmann::json()).dump());
   return paper;
 }
 

@@ -17,7 +17,7 @@
 #include "scenarios/sweep/design_table.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
 #include "scenarios/sweep/standings.hpp"
-#include "scenarios/sweep/sweep_board.hpp"
+#include "scenarios/sweep/board/sweep_board.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -211,7 +211,7 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
   else if (size > 0)
     designs.answer = overview.book(designs.name).answer;
   if (!advice && size > 0) {
-    analysis::board::Board board = sweep_board(space, overview, rows, rows_beside_a_chart);
+    analysis::board::Board board = board::sweep_board(space, overview, rows, board::rows_beside_a_chart);
     for (analysis::board::Row& row : board.rows) row.metrics.clear();  // A page draws only the cells.
     designs.answer.board = std::make_shared<const analysis::board::Board>(std::move(board));
   }
@@ -293,7 +293,7 @@ std::shared_ptr<const analysis::board::Board> stored_board(const Space& space, c
   const EachRow rows = stored_rows(space, stream);
   rows([&](Row&& row) { overview.add(row); });
   overview.finish(rows);
-  return std::make_shared<const analysis::board::Board>(sweep_board(space, overview, rows));
+  return std::make_shared<const analysis::board::Board>(board::sweep_board(space, overview, rows));
 }
 
 std::vector<bool> sample_for_page(std::span<const analysis::Aims> aims, const std::vector<std::vector<bool>>& groups) {

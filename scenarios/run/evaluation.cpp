@@ -6,7 +6,7 @@
 
 #include "analysis/exact/clients/failures.hpp"
 #include "analysis/exact/full_disks.hpp"
-#include "analysis/exact/only_bounded.hpp"
+#include "analysis/exact/procedures/only_bounded.hpp"
 #include "analysis/exact/procedures/reduce.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "analysis/load/long_run.hpp"

@@ -13,7 +13,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/exact/full_disks.hpp"
-#include "analysis/exact/only_bounded.hpp"
+#include "analysis/exact/procedures/only_bounded.hpp"
 #include "analysis/exact/repairs.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/interval.hpp"

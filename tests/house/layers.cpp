@@ -82,7 +82,7 @@ const std::vector<Library> libraries = {
     {"boost/program_options", {"scenarios"}},
     {"boost/mpi", {"scenarios"}},
     {"spdlog/", {"scenarios"}},
-    {"fmt/", {"scenarios"}},
+    {"fmt/", {"scenarios", "analysis/report"}},
 };
 
 // Headers of the operating system. Only scenarios/ and analysis/export/, which writes files, may include them.

@@ -79,7 +79,7 @@ TEST_P(HeadlineAgainstYears, AgreesOrHasAnAlarm) {
   for (const Request::Method method : {Request::Method::simulate, Request::Method::automatic, Request::Method::exact}) {
     const Evaluation evaluation = Evaluator().evaluate(scenario, {.method = method});
     if (!evaluation.refusal().empty()) continue;
-    const analysis::Report report = evaluation.report();
+    const analysis::Report& report = evaluation.report();
     const analysis::Metric* printed = analysis::find(report.metrics, analysis::named::downtime);
     ASSERT_NE(printed, nullptr);
     const double low = printed->low.value_or(0), high = printed->high.value_or(HUGE_VAL);

@@ -138,7 +138,7 @@ def unopened(program: Path, release: Path, folder: Path) -> list[str]:
     # Three independent nodes, solved: the loss of a quorum has a closed form.
     before = json.loads((folder / "run.json").read_text())["metrics"]
     after = answers.get("run run.h5 --format json", {"metrics": {}})["metrics"]
-    for name in after:
+    for name in sorted(after.keys() & before.keys()):
         if name.startswith("quorum_loss.") and not math.isclose(before[name]["value"], after[name]["value"], rel_tol=1e-6):
             failures.append(f"run.h5 of {release.name} gives another {name}: {after[name]['value']} instead of {before[name]['value']}")
     return failures

@@ -11,14 +11,15 @@ namespace nines::analysis::board {
 namespace {
 
 Shown shown_designs(const Question& question, const Named& named) {
-  const std::set<const Design*> needed{named.first, named.safer, named.cheapest};
-  const auto needs = static_cast<std::size_t>(
-      std::ranges::count_if(needed, [](const Design* one) { return one != nullptr; }));
+  const auto is_named = [&](const Design& one) {
+    return &one == named.first || &one == named.safer || &one == named.cheapest;
+  };
+  const auto needs = static_cast<std::size_t>(std::ranges::count_if(question.designs, is_named));
   std::size_t room = question.most_rows - std::min(question.most_rows, needs);
   Shown shown;
   for (const Design& design : question.designs) {
-    if (!needed.contains(&design) && room == 0) continue;
-    if (!needed.contains(&design)) --room;
+    if (!is_named(design) && room == 0) continue;
+    if (!is_named(design)) --room;
     shown.push_back(&design);
   }
   if (question.kind == Question::Kind::list) return shown;
@@ -28,17 +29,18 @@ Shown shown_designs(const Question& question, const Named& named) {
   return shown;
 }
 
-std::set<const Design*> shortlist_of(const Question& question) {
-  std::set<const Design*> all;
+// The positions of its designs in the question.
+std::set<std::size_t> shortlist_of(const Question& question) {
+  std::set<std::size_t> all;
   Shortlist shortlist;
   for (std::size_t i = 0; i < question.designs.size(); ++i) {
     const Design& design = question.designs[i];
     if (design.is_ruled_out() || design.metrics.empty()) continue;
-    if (design.is_on_shortlist.value_or(false)) all.insert(&design);
+    if (design.is_on_shortlist.value_or(false)) all.insert(i);
     if (!design.is_on_shortlist && design.standing) shortlist.add(i, *design.standing);
   }
   for (const Shortlist::Entry& entry : shortlist.entries())
-    for (const std::uint64_t i : entry.designs) all.insert(&question.designs[i]);
+    all.insert(entry.designs.begin(), entry.designs.end());
   return all;
 }
 
@@ -110,14 +112,14 @@ Board board_of(const Question& question) {
   board.notes.insert(board.notes.begin(), notes.begin(), notes.end());
   board.plotted = {named::downtime, board.columns[quorum_column].metric, named::throughput_healthy};
 
-  const auto shortlist = is_choice ? shortlist_of(question) : std::set<const Design*>();
+  const auto shortlist = is_choice ? shortlist_of(question) : std::set<std::size_t>();
   const bool has_one_currency = std::ranges::any_of(
       board.rows, [](const Row& row) { return row.cells[cost_column].value.has_value(); });
   for (std::size_t r = 0; r < shown.size(); ++r) {
     const Design* design = shown[r];
     Row& row = board.rows[r];
     row.metrics = metrics_of_row(*design, board);
-    row.is_on_shortlist = shortlist.contains(design);
+    row.is_on_shortlist = shortlist.contains(static_cast<std::size_t>(design - question.designs.data()));
     if (design == named.first) row.standing = named.standing;
     if (design == named.safer) row.standing = std::string("Survives a ") + design->places.zone;
     const Design* base = named_base(*design, named, question);

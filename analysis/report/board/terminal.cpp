@@ -108,7 +108,7 @@ Labels keyed_labels(const Board& board, Titles titles) {
     const std::size_t columns = std::max(widest_of(values), titles == Titles::in_line ? width(title) : 1);
     for (std::size_t r = 0; r < values.size(); ++r)
       labels.rows[r] += gap + values[r] + blanks_for(values[r], columns);
-    if (titles == Titles::staggered) labels.heading.push_back(bars + gap + title);
+    if (titles == Titles::staggered) labels.heading.push_back(std::string(bars).append(gap).append(title));
     const std::string head = titles == Titles::in_line ? title : "|";
     bars += gap + head + blanks_for(head, columns);
   }

@@ -22,10 +22,11 @@ Cause way_back_from(const Outage& outage, const Options& options, std::size_t cl
     return step.procedure == Step::Of::failover ? Cause::failover : Cause::forced_restart;
   }
   const std::span<const DataLoss> losses = of_partition(record.data_losses, outage.partition.value);
-  // In-sync replicas that lose the end of their logs go on with the rest.
+  // Replicas that need no majority go on with the rest of a damaged log.
   const auto damages_disks = [&](const failure::Change& change) {
     const failure::EffectTraits does = traits(change.effect);
-    return options.clusters[cluster].in_sync ? does.disk == failure::DiskDamage::all : does.damages_disks();
+    return options.clusters[cluster].writes.is_majority() ? does.damages_disks()
+                                                          : does.disk == failure::DiskDamage::all;
   };
   const bool loses_data = std::ranges::any_of(losses, is_within, &DataLoss::at);
   return loses_data && std::ranges::any_of(changes, damages_disks) ? Cause::rebuild : Cause::no_quorum;

@@ -30,7 +30,7 @@ namespace {
 
 using analysis::AnswerLine;
 
-constexpr std::size_t most_lines_below_a_board = 12;
+constexpr std::size_t most_lines_below_a_board = 15;
 
 std::string brief_cost_words(const Advice& advice) {
   const Candidate& choice = advice.choice.value();

@@ -27,7 +27,7 @@
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/design_table.hpp"
-#include "scenarios/sweep/sweep_board.hpp"
+#include "scenarios/sweep/board/sweep_board.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -57,7 +57,7 @@ std::string headline_of(const Overview& overview, const SweepSetup& setup) {
 analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   analysis::Book all = result.overview().book(setup.provenance.scenario);
   all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
-  all.answer.board = std::make_shared<const analysis::board::Board>(sweep_board(setup.points->space(), result.overview(), result.rows()));
+  all.answer.board = std::make_shared<const analysis::board::Board>(board::sweep_board(setup.points->space(), result.overview(), result.rows()));
   if (arguments.enforce) {
     const Verdict outcome = SweepGates(arguments, setup, result).outcome();
     all.verdict = outcome == Verdict::passed ? "passed" : outcome == Verdict::failed ? "failed" : "undecided";

@@ -214,7 +214,8 @@ class Row:
                 self.check(helps and 0 <= row["minutes_per_year"] <= down, f"{cell} saves {row['minutes_per_year']} of {down} minutes")
                 settings = [word for one in row["write"].split("; ") for word in ("--set", one.replace(": ", "=", 1))]
                 changed = self.json("run", "design.yaml", *method, *settings, exits=(0, 7))
-                if any(alarm["kind"] == "unsolved" for alarm in changed["alarms"]):  # Then explain has simulated the change.
+                is_only_bounded = changed["metrics"][prefix + DOWNTIME]["value"] is None
+                if is_only_bounded or any(alarm["kind"] == "unsolved" for alarm in changed["alarms"]):  # Then explain has simulated the change.
                     changed = self.json("run", "design.yaml", "--method", "simulate", *settings)
                 # A change that saves much is evaluated with fewer sampled elections than run takes.
                 self.check(math.isclose(changed["metrics"][prefix + DOWNTIME]["value"], down - row["minutes_per_year"], rel_tol=1e-4) and

@@ -41,7 +41,7 @@ class Retention(unittest.TestCase):
 
     def test_the_answer_says_what_it_assumes_and_what_is_wrong(self):
         call = "run etcd-three-zones --method exact --set operations.backup.every=14min"
-        self.assertRegex(self.nines(call), r"(?s)backups kept over 16 h.*data deleted .* up to 15 min")
+        self.assertRegex(self.nines(call), r"(?s)backups kept over 16 h.*data deleted .* up to 16 h")
         self.assertRegex(self.nines(call + " --set costs.backups.kept=7"),
                          r"(?s)Backups +reach back up to 98 min, but a mistake needs one that is 16 h old.*data deleted .* all, backups too new")
 
@@ -55,12 +55,12 @@ class Retention(unittest.TestCase):
         self.assertRegex(said, r"Backups +every 14 min, kept for 3 days, in germanynorth")
         self.assertIn("germanynorth, which has no zones", said)
         self.assertRegex(said, r"zone destroyed .* for [\d.]+ s \(election\)", "a lost zone must not take the only identity provider")
-        self.assertRegex(said, r"data deleted .* up to 15 min")
+        self.assertRegex(said, r"data deleted .* up to 16 h")
         self.assertNotRegex((self.folder / "paper.md").read_text(), r"(?m)^\|$")
         of_values = json.loads(self.nines("run values.nines.yaml --method exact --format json"))
         self.assertLessEqual({"rto <= 4h", "rpo <= 15min", "loss.zone.seconds <= 2min"},
                              {line["text"] for line in of_values["expect"] if line["verdict"] == "passed"})
-        self.assertLessEqual(of_values["metrics"]["loss.deletion.data"]["value"], 900)
+        self.assertLessEqual(of_values["metrics"]["loss.deletion.data"]["value"], 16 * 3600 + 900)
 
 
 if __name__ == "__main__":

@@ -153,7 +153,7 @@ class Choices(Commands):
 
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
-        self.assertRegex(said, r"(?m)^5 replicas: .* more than 3 zones\. It loses its quorum once in \d+ years instead of")
+        self.assertRegex(said, r"(?m)^5 replicas: .* more than 3 zones\. It loses its quorum less often \(once in \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]

@@ -12,6 +12,7 @@
     faults.crash.arrival.weibull.shape: 3
     faults.crash.arrival.gamma.shape: 3
     faults.crash.repair.crews: 1
+    faults.crash.kind: systemic
     faults.crash.evidence: assumed
     faults.crash.durationEvidence: assumed
   warns: {topology.clients: outside}

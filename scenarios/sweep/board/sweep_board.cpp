@@ -1,6 +1,7 @@
-#include "scenarios/sweep/sweep_board.hpp"
+#include "scenarios/sweep/board/sweep_board.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <cmath>
 #include <map>
 #include <set>
@@ -17,12 +18,12 @@
 #include "scenarios/run/figures/board_design.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/sweep/aims.hpp"
-#include "scenarios/sweep/axis_effects.hpp"
+#include "scenarios/sweep/board/axis_effects.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
 #include "scenarios/sweep/metric_columns.hpp"
 
-namespace nines::scenarios {
+namespace nines::scenarios::board {
 namespace {
 
 // The first few points in an order, out of any number.
@@ -57,7 +58,8 @@ class SweepBoard {
         shortlist_(most_rows),
         others_(most_rows) {
     const std::vector<Dimension>& all = space.dimensions();
-    axes_ = !all.empty() && all.back().name == "repeat" && all.back().is_condition ? all.size() - 1 : all.size();
+    axes_ =
+        !all.empty() && all.back().name == "repeat" && all.back().is_condition ? all.size() - 1 : all.size();
     repeats_ = axes_ < all.size() ? all.back().labels.size() : 1;
     if (overview.pick()) repeat_ = overview.pick()->point % repeats_;
     at_each_value_.resize(axes_);
@@ -81,7 +83,8 @@ class SweepBoard {
     std::vector<std::uint64_t> order = named;
     if (has_conditions_) shortlist_.append_to(order);
     for (const AxisEffect& effect : effects)
-      if (effect.partner != nullptr && !effect.partner->is_ruled_out()) order.push_back(effect.partner->point.value());
+      if (effect.partner != nullptr && !effect.partner->is_ruled_out())
+        order.push_back(effect.partner->point.value());
     shortlist_.append_to(order);
     for (const AxisEffect& effect : effects)
       if (effect.partner != nullptr) order.push_back(effect.partner->point.value());
@@ -91,12 +94,16 @@ class SweepBoard {
     analysis::board::Question question = question_of(order);
     // A large sweep is not filled up with designs that nobody would choose.
     if (designs_ > rows_of_a_sweep && has_shortlist)
-      question.most_rows = std::min({most_rows_, relevant + 1, has_conditions_ ? most_rows_ : rows_of_a_large_sweep});
+      question.most_rows =
+          std::min({most_rows_, relevant + 1, has_conditions_ ? most_rows_ : rows_of_a_large_sweep});
     analysis::board::Board board = board_of(question);
-    for (const AxisEffect& effect : effects)
+    std::vector<AxisEffect> largest_first = effects;
+    std::ranges::stable_sort(largest_first, std::greater(), &AxisEffect::weight);
+    for (const AxisEffect& effect : largest_first)
       if (!effect.words.empty()) board.effects.push_back(effect.words);
-    if (std::ranges::count_if(effects, [](const AxisEffect& one) { return one.partner != nullptr; }) > 1)
-      board.effects.push_back("In these changes, the other axes are held at " + read_.at(anchor).label + '.');
+    const auto is_compared = [](const AxisEffect& one) { return one.partner != nullptr; };
+    if (!board.effects.empty() && std::ranges::count_if(effects, is_compared) > 1)
+      board.effects.back() += " The other axes stay at " + read_.at(anchor).label + '.';
     if (const auto main = std::ranges::max_element(effects, {}, &AxisEffect::weight); main != effects.end())
       board.main_axis = static_cast<std::size_t>(main - effects.begin());
     add_notes(board);
@@ -122,11 +129,13 @@ class SweepBoard {
     dearest_.add({-cost, down}, row.point);
     const bool is_safe = kind <= Kind::undecided && analysis::board::survives_zone(row.metrics);
     if (has_conditions_ && overview_.is_best(row.point)) shortlist_.add({}, row.point);
-    if (!has_conditions_ && overview_.is_on_shortlist(row.point)) shortlist_.add({is_safe ? 0 : 1, cost}, row.point);
+    if (!has_conditions_ && overview_.is_on_shortlist(row.point))
+      shortlist_.add({is_safe ? 0 : 1, cost}, row.point);
     if (row.metrics.empty()) return;
     const std::vector<std::size_t> at = space_.coordinates(row.point);
     for (std::size_t axis = 0; axis < axes_; ++axis)
-      if (at[axis] < most_values) at_each_value_[axis][at[axis]].add({static_cast<double>(kind), cost}, row.point);
+      if (at[axis] < most_values)
+        at_each_value_[axis][at[axis]].add({static_cast<double>(kind), cost}, row.point);
     if (kind != Kind::met || has_conditions_) return;
     cheapest_possible_.add(by_price, row.point);
     least_down_.add({down, cost}, row.point);
@@ -143,7 +152,8 @@ class SweepBoard {
     const std::uint64_t first = anchor - space_.coordinates(anchor)[axis] * stride;
     const std::size_t count = std::min(shape[axis], most_values);
     std::set<std::uint64_t> points{anchor};
-    for (std::size_t i = 0; i < count; ++i) points.insert(first + i * (shape[axis] - 1) / std::max<std::size_t>(1, count - 1) * stride);
+    for (std::size_t i = 0; i < count; ++i)
+      points.insert(first + i * (shape[axis] - 1) / std::max<std::size_t>(1, count - 1) * stride);
     return {points.begin(), points.end()};
   }
 
@@ -156,13 +166,16 @@ class SweepBoard {
     return points;
   }
 
-  void read(const EachRow& rows, std::uint64_t anchor, const std::vector<std::uint64_t>& named, const std::vector<std::uint64_t>& rest) {
+  void read(const EachRow& rows, std::uint64_t anchor, const std::vector<std::uint64_t>& named,
+            const std::vector<std::uint64_t>& rest) {
     std::set<std::uint64_t> wanted(named.begin(), named.end());
     wanted.insert(rest.begin(), rest.end());
     for (std::size_t axis = 0; axis < axes_; ++axis)
-      for (const auto& points : {line_through(anchor, axis), substitutes(anchor, axis)}) wanted.insert(points.begin(), points.end());
+      for (const auto& points : {line_through(anchor, axis), substitutes(anchor, axis)})
+        wanted.insert(points.begin(), points.end());
     rows([&](Row&& row) {
-      if (wanted.contains(row.point)) read_.emplace(row.point, design_at(std::move(row)));
+      const std::uint64_t point = row.point;
+      if (wanted.contains(point)) read_.emplace(point, design_at(std::move(row)));
     });
   }
 
@@ -175,7 +188,8 @@ class SweepBoard {
       verdict = with_scope(with_limits(verdict, scenario->expect), *scenario, scenario->expect, row.metrics);
       terms = board_terms(*scenario, scenario->expect, cluster_);
     }
-    Design design = design_of(space_.label(row.point), {&row.metrics, verdict, nullptr, cluster_}, terms, varied_);
+    Design design =
+        design_of(space_.label(row.point), {&row.metrics, verdict, nullptr, cluster_}, terms, varied_);
     if (scenario) design.brokers_per_s = hidden_capacity(*scenario, row.metrics);
     design.point = row.point;
     design.conditions = parts_of(space_, row.point).conditions;
@@ -206,7 +220,8 @@ class SweepBoard {
         line = with_figures(substitutes(anchor, axis));
         if (line.size() > 1) all[axis].words = unusable_said(line, read_.at(anchor), axis);
       }
-      if (line.size() > 1 && all[axis].words.empty()) all[axis] = axis_effect(line, read_.at(anchor), varied_);
+      if (line.size() > 1 && all[axis].words.empty())
+        all[axis] = axis_effect(line, read_.at(anchor), varied_);
       if (!is_own_line) all[axis].weight = 0;  // The substitutes differ in other axes too.
     }
     return all;
@@ -222,7 +237,8 @@ class SweepBoard {
     if (overview_.is_by_total()) question.basis = analysis::board::Question::Basis::total;
     if (has_conditions_ || !overview_.pick()) return question;
     question.chosen = 0;
-    if (const Overview::Reason reason = overview_.reason(); !reason.is_price) question.reason = "Reason: " + reason.words + '.';
+    if (const Overview::Reason reason = overview_.reason(); !reason.is_price)
+      question.reason = "Reason: " + reason.words + '.';
     return question;
   }
 
@@ -240,7 +256,8 @@ class SweepBoard {
     add(count_of(Kind::cannot_work), "cannot work", "cannot work");
     // The rows of a small sweep say it themselves.
     if (parts.empty() || (all == designs_ && designs_ <= most_rows_)) return {};
-    return fmt::format("There are {} combinations, of which {}.", analysis::grouped(all), analysis::listed(parts));
+    return fmt::format("There are {} combinations, of which {}.", analysis::grouped(all),
+                       analysis::listed(parts));
   }
 
   // In a product with many groups, `members` adds servers but no voters.
@@ -254,16 +271,20 @@ class SweepBoard {
       replicas.insert(scenario->clusters.front().replication);
     }
     if (servers.size() < 2 || replicas.size() != 1) return {};
-    return fmt::format("The number of replicas stays at {}. To change it too, add --vary replicas=LIST.", *replicas.begin());
+    return fmt::format("The number of replicas stays at {}. To change it too, add --vary replicas=LIST.",
+                       *replicas.begin());
   }
 
   void add_notes(analysis::board::Board& board) const {
     std::vector<std::uint64_t> points(board.rows.size());
-    std::ranges::transform(board.rows, points.begin(), [](const analysis::board::Row& row) { return row.point.value(); });
-    for (std::string& sentence : chosen_regions_said(space_, points)) board.notes.push_back(std::move(sentence));
+    std::ranges::transform(board.rows, points.begin(),
+                           [](const analysis::board::Row& row) { return row.point.value(); });
+    for (std::string& sentence : chosen_regions_said(space_, points))
+      board.notes.push_back(std::move(sentence));
     for (const std::string& note : {fixed_replicas_said(points), counts_said()})
       if (!note.empty()) board.notes.insert(board.notes.begin(), note);
-    if (repeats_ > 1) board.notes.push_back(fmt::format("The figures are those of one of {} repeats.", repeats_));
+    if (repeats_ > 1)
+      board.notes.push_back(fmt::format("The figures are those of one of {} repeats.", repeats_));
     if (!cluster_.empty()) board.notes.push_back("The figures are those of cluster " + cluster_ + '.');
     const auto is_chosen = [](const Dimension& axis) { return !axis.is_condition; };
     if (!has_conditions_ || !board.is_judged || std::ranges::none_of(space_.dimensions(), is_chosen)) return;
@@ -294,8 +315,9 @@ class SweepBoard {
 
 }  // namespace
 
-analysis::board::Board sweep_board(const Space& space, const Overview& overview, const EachRow& rows, std::size_t most_rows) {
+analysis::board::Board sweep_board(const Space& space, const Overview& overview, const EachRow& rows,
+                                   std::size_t most_rows) {
   return SweepBoard(space, overview, most_rows).board(rows);
 }
 
-}  // namespace nines::scenarios
+}  // namespace nines::scenarios::board

@@ -1,4 +1,4 @@
-#include "scenarios/sweep/axis_effects.hpp"
+#include "scenarios/sweep/board/axis_effects.hpp"
 
 #include <algorithm>
 #include <array>
@@ -13,7 +13,7 @@
 #include "analysis/report/board/views.hpp"
 #include "analysis/stats/known_metrics.hpp"
 
-namespace nines::scenarios {
+namespace nines::scenarios::board {
 namespace {
 
 using BoardDesign = analysis::board::Design;
@@ -45,8 +45,8 @@ double spread_of(std::span<const BoardDesign* const> line) {
 }  // namespace
 
 std::string key_phrase(const std::string& title, const std::string& value) {
-  constexpr std::array<std::string_view, 9> counted{"zones",    "regions",    "brokers", "members",    "nodes",
-                                                    "replicas", "partitions", "servers", "controllers"};
+  constexpr std::array<std::string_view, 9> counted{
+      "zones", "regions", "brokers", "members", "nodes", "replicas", "partitions", "servers", "controllers"};
   const bool is_count = !value.empty() && value.find_first_not_of("0123456789") == std::string::npos;
   if (!is_count && title == "zones" && value == "all") return "all zones";
   if (!is_count && title == "zones" && value.find_first_of(",*") == std::string::npos) return "zone " + value;
@@ -54,7 +54,8 @@ std::string key_phrase(const std::string& title, const std::string& value) {
   return value + ' ' + (value == "1" ? title.substr(0, title.size() - 1) : title);
 }
 
-std::string unusable_said(std::span<const BoardDesign* const> line, const BoardDesign& anchor, std::size_t axis) {
+std::string unusable_said(std::span<const BoardDesign* const> line, const BoardDesign& anchor,
+                          std::size_t axis) {
   std::vector<std::string> phrases;
   for (const BoardDesign* design : line) {
     if (design == &anchor) continue;
@@ -64,7 +65,8 @@ std::string unusable_said(std::span<const BoardDesign* const> line, const BoardD
   return fmt::format("No design with {} works and is supported.", fmt::join(phrases, " or "));
 }
 
-AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesign& anchor, std::span<const std::string> varied) {
+AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesign& anchor,
+                       std::span<const std::string> varied) {
   const auto at = std::ranges::find(line, &anchor) - line.begin();
   const auto pair_with = [&](std::ptrdiff_t other) {
     const BoardDesign* partner = line[static_cast<std::size_t>(other)];
@@ -81,10 +83,11 @@ AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesi
     if (other != at && rank(other) < rank(best)) best = other;
 
   const auto [from, to] = pair_with(best);
-  std::string words = analysis::board::as_opening(exchange_said(*from, *to)) + ": " + effect_said(*from, *to, varied);
+  std::string words =
+      analysis::board::as_opening(exchange_said(*from, *to)) + ": " + effect_said(*from, *to, varied);
   if (to->is_ruled_out()) words += " (" + objection_to(*to) + ')';
   words += '.' + held_back_said(*from, *to);
   return {std::move(words), from == &anchor ? to : from, spread_of(line)};
 }
 
-}  // namespace nines::scenarios
+}  // namespace nines::scenarios::board

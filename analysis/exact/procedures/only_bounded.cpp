@@ -1,4 +1,4 @@
-#include "analysis/exact/only_bounded.hpp"
+#include "analysis/exact/procedures/only_bounded.hpp"
 
 #include <algorithm>
 #include <array>
