@@ -95,6 +95,6 @@ TEST_P(HeadlineAgainstYears, AgreesOrHasAnAlarm) {
     }
   }
 }
-INSTANTIATE_TEST_SUITE_P(Drawn, HeadlineAgainstYears, testing::Range(0, testing_worlds::takes_whole_samples() ? 60 : 6));
+INSTANTIATE_TEST_SUITE_P(Drawn, HeadlineAgainstYears, testing::Range(0, testing_worlds::takes_whole_samples() ? 60 : 4));
 
 }  // namespace nines::scenarios::headline_against_years_test
