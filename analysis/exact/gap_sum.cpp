@@ -136,10 +136,11 @@ GapSum::Mean GapSum::sampled_some() const {
   return sampled;
 }
 
-// The error allows for the extrapolation. "Sampling elections" in the README says how `of_unseen` was calibrated and tested.
+// The error allows for the approximation, which can miss half of what rare second rounds of elections add.
+// It is fitted to Slices.CountRareSecondRounds, and is wide for other clusters: see tests/scenarios/run/slices_long.sh.
 GapSum::Mean GapSum::with_unseen(const Mean& sampled, double more) const {
   if (slices_ == 1 || sampled.value <= 0) return sampled;
-  constexpr double of_unseen = 0.23, of_all = 0.01;  // Standard errors.
+  constexpr double of_unseen = 0.4, of_all = 0.01;  // Standard errors.
   const double value = std::max(0.0, sampled.value + more), times = value / sampled.value;
   const double error = std::hypot(times * sampled.error, of_unseen * more, std::hypot(of_all, error_of_second_rounds(slices_, faults())) * value);
   return {value, error, times * sampled.largest, times * sampled.smallest};
