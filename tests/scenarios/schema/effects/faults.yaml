@@ -12,10 +12,13 @@
     faults.crash.arrival.weibull.shape: 3
     faults.crash.arrival.gamma.shape: 3
     faults.crash.repair.crews: 1
-    faults.crash.kind: systemic
     faults.crash.evidence: assumed
     faults.crash.durationEvidence: assumed
   warns: {topology.clients: outside}
+- base: crashing
+  figures: run
+  with: {faults.crash.scope: cluster, faults.crash.kind: infrastructure}
+  changes: {faults.crash.kind: systemic}
 - base: crashing
   figures: run
   with: {faults.entry: {scope: region, effect: cut-clients, rate: 5/day, duration: 1h}}
