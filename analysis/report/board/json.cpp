@@ -83,8 +83,9 @@ Metric metric_from(const std::string& name, const Json& stored) {
 
 Outcome outcome_from(const std::string& failure, const Json& stored) {
   Outcome outcome{.failure = failure, .text = text_at(stored, "text"), .words = text_at(stored, "words")};
-  const auto* key = std::ranges::find(mark_keys, optional_at<std::string>(stored, "mark").value_or(""));
-  if (key != mark_keys.end()) outcome.mark = static_cast<FailureMark>(key - mark_keys.begin());
+  const std::string key = optional_at<std::string>(stored, "mark").value_or("");
+  for (std::size_t mark = 0; mark < mark_keys.size(); ++mark)
+    if (mark_keys.at(mark) == key) outcome.mark = static_cast<FailureMark>(mark);
   outcome.seconds = optional_at<double>(stored, "seconds");
   outcome.survives = stored.at("survives").get<bool>();
   return outcome;
