@@ -64,9 +64,11 @@ class LongRun {
   double demand_per_s_;
   workload::State state_;
   workload::ChangingCapacity capacity_;
-  std::unordered_map<std::string, double> capacities_;  // Of states, by their bytes; only looked up.
-  std::vector<Event> events_;                           // Of one record; scratch.
-  std::vector<Span> outages_;                           // The same: of some partition, joined.
+  // With std::hash itself, libstdc++ compares a string with every key of a small map.
+  struct KeyHash : std::hash<std::string> {};
+  std::unordered_map<std::string, double, KeyHash> capacities_;  // Of states, by their bytes; only looked up.
+  std::vector<Event> events_;                                    // Of one record; scratch.
+  std::vector<Span> outages_;                                    // The same: of some partition, joined.
   EventSum shortfall_;
   ExactSum exposure_s_, capacity_s_;
   Spread carried_;                                 // Commands a second, by replication.

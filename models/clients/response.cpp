@@ -106,6 +106,26 @@ void respond(const Rules& rules, const Disruption& disruption, Duration from, Re
     respond_to_partition(rules, disruption, from, out);
 }
 
+const Responses::Endless& Responses::endless_like(const Disruption& disruption) {
+  for (const Endless& one : known_)
+    if (one.disruption.kind == disruption.kind && one.disruption.servers == disruption.servers &&
+        one.disruption.is_region == disruption.is_region)
+      return one;
+  Endless& added = known_.emplace_back(Endless{disruption, Departures(rules_, disruption).last(), {}});
+  added.disruption.length = forever;
+  respond(rules_, added.disruption, 0ns, added.response);
+  return added;
+}
+
+const Response& Responses::to(const Disruption& disruption, Duration from) {
+  if (disruption.is_of_server() && from == 0ns) {
+    const Endless& endless = endless_like(disruption);
+    if (disruption.length - rules_.timeout > endless.last_departure) return endless.response;
+  }
+  respond(rules_, disruption, from, latest_);
+  return latest_;
+}
+
 Losses losses_in(const Response& response) {
   Losses sum;
   for (const Stretch& stretch : response) {

@@ -27,6 +27,30 @@ using Response = std::vector<Stretch>;  // In the order of time.
 // The response for the requests from `from` on. The caller reuses `out`, so that nothing is allocated.
 void respond(const Rules& rules, const Disruption& disruption, Duration from, Response& out);
 
+// The same as respond() for many disruptions. A server's long disruptions all get the same response, which is
+// calculated only once.
+class Responses {
+ public:
+  explicit Responses(const Rules& rules) : rules_(rules) {}
+
+  // The result is valid until the next call.
+  const Response& to(const Disruption& disruption, Duration from);
+  // The age of a server's disruption at which its last client leaves.
+  Duration last_departure(const Disruption& disruption) { return endless_like(disruption).last_departure; }
+
+ private:
+  struct Endless {
+    Disruption disruption;
+    Duration last_departure;
+    Response response;
+  };
+  const Endless& endless_like(const Disruption& disruption);
+
+  const Rules& rules_;
+  std::vector<Endless> known_;
+  Response latest_;
+};
+
 // Shares times seconds.
 struct Losses {
   double failed_s = 0, delayed_s = 0;

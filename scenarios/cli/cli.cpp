@@ -6,6 +6,10 @@
 #include <string>
 #include <system_error>
 
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
 #include "scenarios/cli/batch/batch_command.hpp"
 #include "scenarios/cli/batch/batch_journal.hpp"
 #include "scenarios/cli/commands.hpp"
@@ -68,9 +72,20 @@ std::string message_of(const std::exception& error) {
   return std::string("this is a bug of nines, please report it: ") + error.what();
 }
 
+// Each replication allocates and frees a few megabytes. By default glibc returns them to the kernel every time, which costs a tenth of a small
+// cluster's run. These are the limits to which glibc raises itself once it has freed a very large block.
+void keep_freed_memory() {
+#ifdef __GLIBC__
+  constexpr int largest_block = 32 << 20;
+  mallopt(M_MMAP_THRESHOLD, largest_block);
+  mallopt(M_TRIM_THRESHOLD, 2 * largest_block);
+#endif
+}
+
 }  // namespace
 
 int command_line(int argc, char** argv, Ranks* ranks) {
+  keep_freed_memory();
   guard_standard_streams();
   start_log(Loudness::normal);
   Exit exit = Exit::internal_error;

@@ -42,7 +42,8 @@ struct EffectTraits {
 };
 
 // The switch has no default, so that the compiler asks for the row of a new effect.
-constexpr EffectTraits traits(Effect effect) {
+// Inlined, a question about one property becomes a comparison or two.
+[[gnu::always_inline]] constexpr EffectTraits traits(Effect effect) {
   switch (effect) {
     case Effect::stop: return {.stops = true};
     case Effect::planned_stop: return {.stops = true, .planned = true};

@@ -35,11 +35,12 @@ class Present {
   }
 
   // Lets time pass, and returns the mean share of the commands that meet an obstacle. That share is a product
-  // of three linear functions, for which Simpson's rule is exact.
+  // of three linear functions, for which Simpson's rule is exact. If only one of them changes, so is the midpoint.
   double pass(double span_s) {
     if (is_empty()) return 0;
-    if (std::ranges::all_of(sums_, [](const Sum& sum) { return sum.per_s == 0; })) return failing(0);
-    const double share = (failing(0) + 4 * failing(span_s / 2) + failing(span_s)) / 6;
+    const auto changing = std::ranges::count_if(sums_, [](const Sum& sum) { return sum.per_s != 0; });
+    const double middle = failing(span_s / 2);
+    const double share = changing <= 1 ? middle : (failing(0) + 4 * middle + failing(span_s)) / 6;
     for (Sum& sum : sums_) sum.share += sum.per_s * span_s;
     return share;
   }
@@ -69,53 +70,133 @@ class Present {
   std::array<Sum, static_cast<std::size_t>(Kind::solved) + 1> sums_{};
 };
 
-std::vector<Edge> edges_of(const std::vector<Obstacle>& obstacles, Instant horizon) {
-  std::vector<Edge> edges;
-  edges.reserve(2 * obstacles.size());
-  for (std::uint32_t o = 0; o < obstacles.size(); ++o) {
-    const Instant start = std::max(obstacles[o].start, Instant{}), end = std::min(obstacles[o].end, horizon);
-    if (start >= end) continue;
-    edges.push_back({start, 1, o});
-    edges.push_back({end, -1, o});
+bool is_earlier(const Edge& a, const Edge& b) { return a.at < b.at; }
+
+// A stable sort for edges that come in a few runs, each of which is in order.
+void merge_runs(std::vector<Edge>& edges, std::vector<Edge>& scratch) {
+  while (!std::is_sorted(edges.begin(), edges.end(), is_earlier)) {
+    scratch.resize(edges.size());
+    auto out = scratch.begin();
+    for (auto first = edges.begin(); first != edges.end();) {
+      const auto second = std::is_sorted_until(first, edges.end(), is_earlier);
+      const auto end = std::is_sorted_until(second, edges.end(), is_earlier);
+      out = std::merge(first, second, second, end, out, is_earlier);
+      first = end;
+    }
+    edges.swap(scratch);
   }
-  // Beginnings come first, so that obstacles that touch each other make one interval. The obstacles come in a
-  // few runs that are almost in order, which a merge sort exploits.
-  std::stable_sort(edges.begin(), edges.end(),
-                   [](const Edge& a, const Edge& b) { return a.at != b.at ? a.at < b.at : a.sign > b.sign; });
-  return edges;
 }
+
+// The edges of obstacles in the order of time. Ends come first.
+class Edges {
+ public:
+  Edges(const std::vector<Obstacle>& obstacles, Instant horizon) {
+    starts_.reserve(obstacles.size());
+    ends_.reserve(obstacles.size());
+    for (std::uint32_t o = 0; o < obstacles.size(); ++o) {
+      const Instant start = std::max(obstacles[o].start, Instant{}),
+                    end = std::min(obstacles[o].end, horizon);
+      if (start >= end) continue;
+      starts_.push_back({start, 1, o});
+      ends_.push_back({end, -1, o});
+    }
+    std::vector<Edge> scratch;
+    merge_runs(starts_, scratch);
+    merge_runs(ends_, scratch);
+  }
+
+  bool is_done() const { return ended_ == ends_.size(); }
+  const Edge& next() const { return is_start_next() ? starts_[started_] : ends_[ended_]; }
+  Edge take() { return is_start_next() ? starts_[started_++] : ends_[ended_++]; }
+
+ private:
+  bool is_start_next() const { return started_ < starts_.size() && starts_[started_].at < ends_[ended_].at; }
+
+  std::vector<Edge> starts_, ends_;
+  std::size_t started_ = 0, ended_ = 0;
+};
+
+clients::Ramp hit_by(const Obstacle& one) {
+  return {one.failed.first + one.delayed.first, one.failed.last + one.delayed.last};
+}
+
+// Collects the intervals in which commands fail or wait. Obstacles that touch each other make one interval.
+class Intervals {
+ public:
+  Intervals(std::uint16_t cluster, Record& record) : cluster_(cluster), record_(record) {}
+
+  void begin(const Obstacle& one, Instant at) {
+    if (one.failed.mean() > 0) {
+      if (at > failed_until_) start_failing(at, one.mode);
+      failed_until_ = std::max(failed_until_, one.end);
+    }
+    if (one.delayed.mean() > 0) {
+      if (at > delayed_until_) start_delaying(at);
+      delayed_until_ = std::max(delayed_until_, one.end);
+    }
+  }
+
+  // `solved` is the part of the failing share that the solver calculates.
+  void add(double span_s, double failing, double solved, double hit) {
+    failed_.failed_s += failing * span_s;
+    failed_.excess_s += std::max(0.0, failing - solved) * span_s;
+    delayed_.delayed_s += (hit - failing) * span_s;
+  }
+
+  void finish() {
+    start_failing(never, no_mode);
+    start_delaying(never);
+  }
+
+ private:
+  void start_failing(Instant at, std::uint16_t mode) {
+    failed_.end = std::min(failed_until_, Instant{record_.horizon});
+    if (failed_.failed_s > 0) record_.failed_commands.push_back(failed_);
+    failed_ = {.cluster = cluster_, .start = at, .end = at, .mode = mode};
+  }
+  void start_delaying(Instant at) {
+    delayed_.end = std::min(delayed_until_, Instant{record_.horizon});
+    if (delayed_.delayed_s > 0) record_.delayed_commands.push_back(delayed_);
+    delayed_ = {.cluster = cluster_, .start = at, .end = at};
+  }
+
+  std::uint16_t cluster_;
+  Record& record_;
+  FailedCommands failed_;
+  DelayedCommands delayed_;
+  Instant failed_until_ = long_ago, delayed_until_ = long_ago;
+};
 
 }  // namespace
 
 void add_up(const std::vector<Obstacle>& obstacles, const clients::Rules& rules, std::uint16_t cluster,
             std::size_t partitions, Record& record) {
   Present failing(rules, partitions), hit(rules, partitions);  // A command that is hit fails or waits.
-  FailedCommands failed;
-  DelayedCommands delayed;
-  int delaying = 0;  // The number of obstacles that delay commands.
+  Intervals intervals(cluster, record);
   Instant now{};
-  for (const Edge& edge : edges_of(obstacles, Instant{record.horizon})) {
+  int delaying = 0;  // The number of obstacles that delay commands.
+  for (Edges edges(obstacles, Instant{record.horizon}); !edges.is_done();) {
+    const Edge edge = edges.take();
     if (edge.at > now && !hit.is_empty()) {
       const double span_s = seconds(edge.at - now);
-      const double share = failing.pass(span_s);
-      failed.failed_s += share * span_s;
-      failed.excess_s += std::max(0.0, share - failing.solved()) * span_s;
-      delayed.delayed_s += (hit.pass(span_s) - share) * span_s;
+      const double failed = failing.pass(span_s), affected = hit.pass(span_s);
+      intervals.add(span_s, failed, failing.solved(), delaying > 0 ? affected : failed);
     }
-    now = failed.end = delayed.end = edge.at;
+    now = edge.at;
     const Obstacle& one = obstacles[edge.obstacle];
-    hit.change(one, {one.failed.first + one.delayed.first, one.failed.last + one.delayed.last}, edge);
-    if (one.failed.mean() > 0) {
-      if (failing.is_empty()) failed = {.cluster = cluster, .start = now, .end = now, .mode = one.mode};
-      failing.change(one, one.failed, edge);
-      if (failing.is_empty() && failed.failed_s > 0) record.failed_commands.push_back(failed);
+    if (edge.sign > 0) intervals.begin(one, now);
+    // Most obstacles are stretches of a silent server that overlap with nothing.
+    const bool is_plain = edge.sign > 0 && one.kind == Kind::waiting && one.copies == 1 && now == one.start;
+    if (is_plain && hit.is_empty() && edges.next().obstacle == edge.obstacle && edges.next().at == one.end) {
+      now = edges.take().at;
+      intervals.add(seconds(one.end - one.start), one.failed.mean(), 0, hit_by(one).mean());
+      continue;
     }
-    if (one.delayed.mean() > 0) {
-      if (delaying == 0) delayed = {.cluster = cluster, .start = now, .end = now};
-      delaying += edge.sign;
-      if (delaying == 0 && delayed.delayed_s > 0) record.delayed_commands.push_back(delayed);
-    }
+    hit.change(one, hit_by(one), edge);
+    if (one.failed.mean() > 0) failing.change(one, one.failed, edge);
+    if (one.delayed.mean() > 0) delaying += edge.sign;
   }
+  intervals.finish();
 }
 
 std::vector<double> hit_shares(const std::vector<Obstacle>& obstacles, const clients::Rules& rules,
@@ -123,7 +204,8 @@ std::vector<double> hit_shares(const std::vector<Obstacle>& obstacles, const cli
   std::vector<double> shares(static_cast<std::size_t>(std::max<std::int64_t>(0, (to - from) / step)));
   Present hit(rules, partitions);
   Instant now{};
-  for (const Edge& edge : edges_of(obstacles, from + std::ssize(shares) * step)) {
+  for (Edges edges(obstacles, from + std::ssize(shares) * step); !edges.is_done();) {
+    const Edge edge = edges.take();
     while (now < edge.at) {
       const std::int64_t index = now < from ? -1 : (now - from) / step;
       const Duration span = std::min(edge.at, from + (index + 1) * step) - now;
@@ -132,7 +214,7 @@ std::vector<double> hit_shares(const std::vector<Obstacle>& obstacles, const cli
       now += span;
     }
     const Obstacle& one = obstacles[edge.obstacle];
-    hit.change(one, {one.failed.first + one.delayed.first, one.failed.last + one.delayed.last}, edge);
+    hit.change(one, hit_by(one), edge);
   }
   return shares;
 }

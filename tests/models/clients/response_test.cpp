@@ -48,6 +48,20 @@ double failed_s(const Drawn& input) { return losses_in(response_to(input)).faile
 constexpr std::uint64_t draws = 10'000;
 constexpr double rounding = 1e-9;
 
+TEST(Responses, AreTheSameWhenTheyAreRemembered) {
+  for (std::uint64_t seed = 0; seed < 300; ++seed) {
+    const Rules rules = drawn(seed).rules;
+    Responses responses(rules);
+    for (std::uint64_t other = 0; other < 100; ++other) {
+      const Disruption disruption = drawn(seed + other).disruption;
+      const Losses remembered = losses_in(responses.to(disruption, 0ns)),
+                   fresh = losses_in(response_to({rules, disruption}));
+      ASSERT_NEAR(remembered.failed_s, fresh.failed_s, rounding) << seed << ' ' << other;
+      ASSERT_NEAR(remembered.delayed_s, fresh.delayed_s, rounding) << seed << ' ' << other;
+    }
+  }
+}
+
 bool are_shares(double failed, double delayed) {
   return failed >= -rounding && delayed >= -rounding && failed + delayed <= 1 + rounding;
 }
