@@ -4,7 +4,6 @@
 #include <map>
 #include <utility>
 
-#include "models/clients/departures.hpp"
 #include "models/world/clients/obstacles.hpp"
 #include "models/world/clients/ways.hpp"
 
@@ -31,7 +30,8 @@ class Ways {
         brokers_(plan.options.brokers.size()),
         gateways_(has_gateways_ ? entrances_.size() : 0),
         answering_(entrances_.size()),
-        running_(entrances_.size()) {
+        running_(entrances_.size()),
+        responses_(rules_) {
     for (const BrokerId broker : plan.options.services.clients[cluster].brokers)
       brokers_[broker.index()].is_ours = true;
   }
@@ -135,9 +135,8 @@ class Ways {
     }
   }
 
-  bool has_clients(const Silent& silent) const {
-    return silent.end == never &&
-           silent.start + clients::Departures(rules_, silent.disruption()).last() > now_;
+  bool has_clients(const Silent& silent) {
+    return silent.end == never && silent.start + responses_.last_departure(silent.disruption()) > now_;
   }
 
   void note_cut_link(const Change& change) {
@@ -176,7 +175,8 @@ class Ways {
     if (state.silence == none || silences_[state.silence].end != never) return;
     Silent& silent = silences_[state.silence];
     silent.holds = silent.holds && state.runs();
-    if (!state.is_silent()) silent.end = now_;
+    // Clients cannot tell a member that is not replaced yet from a lost machine.
+    if (silent.has_stopped ? state.answers() : !state.is_silent()) silent.end = now_;
   }
 
   void pass_until(Instant until) {
@@ -262,8 +262,7 @@ class Ways {
 
   // Adds what clients make of a disruption, from this age of it on.
   void add(const Affected& one, Duration from = 0ns) {
-    clients::respond(rules_, one.disruption, from, response_);
-    for (const clients::Stretch& stretch : response_)
+    for (const clients::Stretch& stretch : responses_.to(one.disruption, from))
       obstacles_.push_back(obstacle_of(one.kind, one.start, stretch, one.share, one.mode));
   }
 
@@ -355,8 +354,8 @@ class Ways {
   std::vector<std::size_t> recent_;  // The silences that may still have clients.
   std::vector<Obstacle> obstacles_;
   std::map<std::uint32_t, std::vector<Affected>> unreached_;  // By partition.
-  std::vector<Affected> of_partition_;  // These two only keep their memory between calls.
-  clients::Response response_;
+  std::vector<Affected> of_partition_;                        // It only keeps its memory between calls.
+  clients::Responses responses_;
 };
 
 }  // namespace

@@ -65,6 +65,22 @@ TEST(FailedCommands, AreNoneIfAProcessClosesItsConnections) {
   EXPECT_EQ(failed_s(options), 0);
 }
 
+TEST(FailedCommands, GoOnWhileAMemberIsKeptDownAfterItsMachineHasReturned) {
+  using failure::Scope;
+  using failure::Stage;
+  const Options options = with_idle_broker({.keep_alive = {5min, 5min}, .timeout = 15s});
+  const failure::Element node{Scope::node, options.brokers[3].node.value, 0}, broker{Scope::broker, 3, 0};
+  const std::vector<failure::Change> changes{{.at = at(1min), .element = node, .stage = Stage::begin},
+                                             {.at = at(1min), .element = broker, .stage = Stage::begin},
+                                             {.at = at(2min), .element = node, .stage = Stage::end},
+                                             {.at = at(4min), .element = broker, .stage = Stage::end}};
+  Record record;
+  record.horizon = 1h;
+  put_commands(Plan(options), changes, {}, record);
+  ASSERT_EQ(record.failed_commands.size(), 1U);
+  EXPECT_NEAR(record.failed_commands.front().failed_s, 180.0 / 4, 1e-6);
+}
+
 TEST(FailedCommands, IncludeThoseOfAServerThatIsCutOnlyFromTheLeader) {
   Options options = with_idle_broker({.keep_alive = {1s, 1s}, .timeout = 15s});
   for (std::size_t b = 0; b < 3; ++b)
