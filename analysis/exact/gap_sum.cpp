@@ -81,13 +81,13 @@ std::vector<std::uint32_t> GapSampler::pilot_times() const {
   const auto usual = static_cast<std::uint32_t>(pilot_faults * pilot_lives / pilot_count());
   std::vector<std::uint32_t> times;
   for (std::size_t m = 0; m < modes(); ++m) times.push_back(is_rarer_than(very_rare, rates_, m) ? now_and_then : is_rare(m) ? least_faults : usual);
-  return times;
+  return affordable(std::move(times));
 }
 
 // With five faults for each broker, the main modes hit every broker once.
 std::vector<std::uint32_t> GapSampler::times_after(const std::vector<GapSum>& pilot) const {
   const std::size_t faults = std::clamp<std::size_t>(5 * simulated_brokers(), usual_faults, 100);
-  return in_rounds(allocate(pilot, modes(), static_cast<std::uint32_t>(faults)));
+  return affordable(in_rounds(allocate(pilot, modes(), static_cast<std::uint32_t>(faults))));
 }
 
 void GapSum::add(const std::vector<Excess>& life) {
@@ -136,11 +136,10 @@ GapSum::Mean GapSum::sampled_some() const {
   return sampled;
 }
 
-// The error allows for the approximation, which can miss half of what rare second rounds of elections add.
-// It is fitted to Slices.CountRareSecondRounds, and is wide for other clusters: see tests/scenarios/run/slices_long.sh.
+// The error allows for the extrapolation. "Sampling elections" in the README says how `of_unseen` was calibrated and tested.
 GapSum::Mean GapSum::with_unseen(const Mean& sampled, double more) const {
   if (slices_ == 1 || sampled.value <= 0) return sampled;
-  constexpr double of_unseen = 0.4, of_all = 0.01;  // Standard errors.
+  constexpr double of_unseen = 0.3, of_all = 0.01;  // Standard errors.
   const double value = std::max(0.0, sampled.value + more), times = value / sampled.value;
   const double error = std::hypot(times * sampled.error, of_unseen * more, std::hypot(of_all, error_of_second_rounds(slices_, faults())) * value);
   return {value, error, times * sampled.largest, times * sampled.smallest};

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "analysis/exact/parts/slices.hpp"
+#include "analysis/exact/parts/steady_groups.hpp"
 #include "analysis/exact/parts/window.hpp"
 #include "models/failure/rolling_update.hpp"
 #include "models/world/procedures/rebalancing.hpp"
@@ -28,6 +29,21 @@ constexpr Duration longest_wait = 100 * 24h;  // For what goes on at the sampled
 constexpr Duration followed_at_least = 1min;  // So long each lossy link is followed: what that costs grows with its length.
 
 constexpr Duration cut_settled = 5min;
+
+// Whether a single lost packet lets a follower unseat its leader. Elections then recur for as long as the fault lasts. Most of their cost lies in
+// the long faults, so one fault that is followed to its end says more than dozens that are thinned.
+bool keeps_unseating(const failure::Mode& fault, const world::Plan& plan) {
+  const auto is_touchy = [](const world::Cluster& cluster) {
+    const raft::Profile& profile = cluster.profile;
+    return world::can_be_unseated(profile) && profile.election_timeout < profile.heartbeat + world::resend_timeout;
+  };
+  return fault.effect == Effect::lossy && std::ranges::any_of(plan.options.clusters, is_touchy);
+}
+
+Thinning thinning_of(const failure::Mode& fault, const world::Plan& plan, Instant at, Duration lasts, double u) {
+  if (fault.effect != Effect::lossy) return {};
+  return {at, at + lasts, keeps_unseating(fault, plan) ? 1h : followed_at_least, u};
+}
 
 // Members that are cut off campaign for as long as the cut lasts. Operators and the replacement of members depend on that length.
 bool may_be_shortened(const failure::Mode& fault, const world::Plan& plan) {
@@ -104,6 +120,15 @@ std::shared_ptr<const world::Plan> without_chunks(std::shared_ptr<const world::P
     window = std::llround(window > 0 ? 1 / (1 / chunk + 1 / static_cast<double>(window)) : chunk);
   }
   return lighter;
+}
+
+// With few partitions, it matters how many of them a fault meets awake. So the lives take turns with several instants.
+std::vector<std::shared_ptr<const world::Plan>> steady_plans_of(const world::Plan& plan) {
+  constexpr int instants = 32;
+  std::vector<std::shared_ptr<const world::Plan>> all;
+  all.reserve(instants);
+  for (int i = 0; i < instants; ++i) all.push_back(std::make_shared<const world::Plan>(with_steady_groups(plan, (i + 0.5) / instants).value()));
+  return all;
 }
 
 // A pause that is shorter starts no election in a healthy cluster.
@@ -196,6 +221,8 @@ bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == La
 
 GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent)
     : plan_(without_copies(std::move(plan))), seed_(seed) {
+  std::optional<world::Plan> steady = with_steady_groups(*plan_);
+  const auto alternating = steady ? std::exchange(plan_, std::make_shared<const world::Plan>(std::move(*steady))) : nullptr;
   for (const failure::Mode& mode : plan_->options.modes) elements_.push_back(failure::elements_of(plan_->site, mode));
   before_ = plan_->options.modes;
   for (failure::Mode& mode : before_)
@@ -209,13 +236,14 @@ GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t se
   struck_ = elements_;
   if (extent == Extent::whole_cluster) return;
   for (std::size_t m = 0; m < modes(); ++m) struck_[m] = worth_striking(*plan_, plan_->options.modes[m], elements_[m]);
-  windows_ = windows_of(*plan_, rates_);
-  plan_ = without_chunks(plan_);  // Only now, because windows work out their own starts.
+  if (!steady) windows_ = windows_of(*plan_, rates_);  // A window would plan its groups anew.
+  plan_ = without_chunks(plan_);                       // Only now, because windows work out their own starts.
   // Windows need many more lives than slices, which cost about as much as a dozen lives of the whole cluster.
   constexpr std::size_t cheaper_from = 35;
   if (windows_ && cheaper_from * windows_->all.front().plan()->groups.size() < plan_->groups.size()) return;
   slices_ = Slices::of(*plan_);
   if (slices_) windows_ = nullptr;
+  if (alternating && !slices_) steady_plans_ = steady_plans_of(*without_chunks(alternating));
 }
 
 std::vector<std::uint32_t> GapSampler::in_rounds(std::vector<std::uint32_t> times) const {
@@ -224,6 +252,12 @@ std::vector<std::uint32_t> GapSampler::in_rounds(std::vector<std::uint32_t> time
     const auto round = static_cast<std::uint32_t>((in_window ? windows_->all.front().elements(m) : struck_[m]).size());
     if (round > 0 && lives_apart(times[m]) == 1 && 2 * times[m] > round) times[m] = (times[m] + round / 2) / round * round;
   }
+  return times;
+}
+
+std::vector<std::uint32_t> GapSampler::affordable(std::vector<std::uint32_t> times) const {
+  for (std::size_t m = 0; m < times.size(); ++m)
+    if (lives_apart(times[m]) == 1 && keeps_unseating(plan_->options.modes[m], *plan_)) times[m] = least_faults;
   return times;
 }
 
@@ -385,6 +419,8 @@ GapSampler::Life::Life(const GapSampler& sampler, std::uint64_t index)
 
 const std::shared_ptr<const world::Plan>& GapSampler::Life::plan() const {
   if (sampler_.slices_) return sampler_.slices_->chosen_by(streams_.of(0, Purpose::injection).uniform({1, 0}));
+  // The stride has no factor in common with the number of plans, so that a few lives are spread over them too.
+  if (const auto& plans = sampler_.steady_plans_; !plans.empty()) return plans[13 * index_ % plans.size()];
   return window_ != nullptr ? window_->plan() : sampler_.plan_;
 }
 
@@ -466,7 +502,7 @@ void GapSampler::Life::strike(const Rest& rest, const Trial& trial, const failur
 void GapSampler::Life::strike_scratch(Instant since, const Trial& trial, const failure::Mode& fault, Excess* sums) {
   draw_elections_anew(scratch_.value(), trial.followed);
   const Instant at = since + trial.phase;
-  const Thinning thinning = fault.effect == Effect::lossy ? Thinning(at, at + trial.lasts, followed_at_least, trial.followed) : Thinning{};
+  const Thinning thinning = thinning_of(fault, *sampler_.plan_, at, trial.lasts, trial.followed);
   std::vector<Instant> stopped;
   const std::uint64_t events_before = scratch_->events();
   const world::Record record = fault.rollout ? inject_update(*scratch_, at, trial.mode, fault, trial.begins.a, trial.followed, stopped)

@@ -69,6 +69,8 @@ class GapSampler {
 
   std::size_t simulated_brokers() const;
   bool is_rare(std::size_t mode) const;
+  // The same numbers of faults, but only one of each mode whose faults are followed through all their elections.
+  std::vector<std::uint32_t> affordable(std::vector<std::uint32_t> times) const;
 
   std::shared_ptr<const world::Plan> plan_;
   std::uint64_t seed_;
@@ -81,6 +83,7 @@ class GapSampler {
   // At most one of them is not null. Without either, every life simulates the whole cluster.
   std::shared_ptr<const Windows> windows_;
   std::shared_ptr<const Slices> slices_;
+  std::vector<std::shared_ptr<const world::Plan>> steady_plans_;  // Usually empty. See parts/steady_groups.hpp.
 };
 
 // With more partitions, a life has so many elections that fewer lives do, and long cuts are worth shortening.

@@ -12,6 +12,7 @@
 #include "models/topology/delay.hpp"
 #include "models/world/in_sync/stalls.hpp"
 #include "models/world/starts.hpp"
+#include "models/world/quiet.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -110,8 +111,6 @@ class RestoreMix {
 
 }  // namespace
 
-bool can_be_unseated(const raft::Profile& profile) { return profile.pre_vote == raft::PreVote::off && profile.vote_lease == raft::VoteLease::off; }
-
 Recoveries::Recoveries(const world::Options& options, std::size_t cluster)
     : options_(options),
       cluster_(cluster),
@@ -209,7 +208,7 @@ RecoveryTime Recoveries::by_election(const failure::Mode& mode, const world::Con
     time = range_of(world::in_sync::stall_after(in_sync->rules, mode, hit.partitions, stall_of(election(0))));
   // The leader can stay if it still reaches a quorum, or if the fault ends before anybody times out.
   if (failure::is_link(mode.scope)) time.low = 0;
-  if (can_be_unseated(profile_) && failure::is_pair(hit.element.scope)) time.high += world::mean_repair_s(mode);
+  if (world::can_be_unseated(profile_) && failure::is_pair(hit.element.scope)) time.high += world::mean_repair_s(mode);
   const TimeRange tail{time.value, 0, 2 * time.high};
   if (!traits(mode.effect).stops) {
     const auto cut_short = [&](double s) { return mode.duration.truncated(0ns, std::min(mode.duration.maximum, from_seconds(s))).sample_mean_s(); };

@@ -34,9 +34,6 @@ struct Recovery {
   TimeRange lost{};  // For `last_writes` and `since_copy`.
 };
 
-// Without pre-votes and vote leases, the replicas at the ends of a cut unseat each other until a third one wins, or until the cut ends.
-bool can_be_unseated(const raft::Profile& profile);
-
 class Recoveries {
  public:
   Recoveries(const world::Options& options, std::size_t cluster);                     // `options` must outlive it.

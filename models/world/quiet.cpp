@@ -4,6 +4,12 @@
 
 namespace nines::world {
 
+bool falls_silent_between_writes(const raft::Profile& profile, const GroupPlan& group) {
+  return profile.quiesce_after > 0ns && profile.quiesce_after <= group.arrival_interval;
+}
+
+bool can_be_unseated(const raft::Profile& profile) { return profile.pre_vote == raft::PreVote::off && profile.vote_lease == raft::VoteLease::off; }
+
 Quiet quiet_at(const Pace& pace, const raft::Profile& profile, const GroupPlan& group) {
   Quiet quiet;
   const Duration interval = group.arrival_interval;
@@ -26,7 +32,7 @@ Quiet quiet_at(const Pace& pace, const raft::Profile& profile, const GroupPlan& 
   quiet.late_for_quorum = unheard - profile.heartbeat - waits - lag - profile.tick - 1ns;
   quiet.slack = std::min(patience - profile.tick - gap, unheard - gap - lag);  // Who stood still has lost the count of one tick more.
   // Nor must its leader fall silent between two proposals, nor where some were lost on it while it stood still.
-  const bool falls_silent = loaded && profile.quiesce_after > 0ns && profile.quiesce_after <= interval;
+  const bool falls_silent = falls_silent_between_writes(profile, group);
   if (loaded && profile.quiesce_after > 0ns) quiet.slack = std::min(quiet.slack, profile.quiesce_after - 2 * interval);
   const bool window_never_fills = !loaded || lag < interval * std::max(1, profile.append_window - 1);
   if (pulls && lag >= profile.heartbeat) return quiet;  // When a fetch goes out is then no function of time.

@@ -27,6 +27,12 @@ struct Quiet {
   Duration late_for_quorum{0};  // An answer, where so many others are late that the leader may miss its quorum.
 };
 
+// Whether the writes are so rare that the group quiesces after each of them.
+bool falls_silent_between_writes(const raft::Profile& profile, const GroupPlan& group);
+
+// Without pre-votes and vote leases, the replicas at the ends of a cut unseat each other until a third one wins, or until the cut ends.
+bool can_be_unseated(const raft::Profile& profile);
+
 Quiet quiet_at(const Pace& pace, const raft::Profile& profile, const GroupPlan& group);
 
 // Without `around`, of a group around which nothing is wrong.

@@ -63,7 +63,8 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   Result<void> solvable = analysis::expressible(question.world);
   if (solvable && requested == rare) solvable = suits_rare(question.world);
   if (solvable) solvable = has_short_elections(question.world);
-  if (solvable) solvable = is_at_rest(question.world, question.provenance.seed);
+  const auto check_rest = requested == rare ? is_at_rest : is_at_rest_when_sampled;
+  if (solvable) solvable = check_rest(question.world, question.provenance.seed);
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
   if (solvable && analysis::needs_simulated_disks(question.world)) return {simulate, "stops of exports often meet the backlog of earlier ones"};
   if (solvable && analysis::has_only_bounded_quorum(question.world)) return {simulate, "the solver only bounds most of its quorum losses"};
@@ -271,6 +272,7 @@ class Evaluation::State {
     const bool is_length_given = has_base_years || question.scenario->simulation.replications_given || question.max_time;
     Answer simulated = may_stop_early && !is_length_given ? answer_in_looks(std::move(fitted)) : answer(fitted);
     outcome.add(simulated.stop, simulated.broken);
+    if (auto alarm = short_simulation_alarm(question.world, simulated.report.provenance)) raise_alarm(std::move(*alarm), simulated.report);
     return std::move(simulated.report);
   }
 

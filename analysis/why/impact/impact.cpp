@@ -12,6 +12,7 @@
 #include "models/workload/losses.hpp"
 #include "models/world/clients/history.hpp"
 #include "models/world/clients/ways.hpp"
+#include "models/world/quiet.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -115,7 +116,7 @@ class ClusterImpacts {
   bool may_elect_again(const failure::Mode& mode, const Consequence& hit, const ClientImpact& impact) const {
     const world::Cluster& cluster = plan_.options.clusters[cluster_];
     const bool ends_early = impact.time.value > 0 && impact.time.value < world::mean_repair_s(mode);
-    return can_be_unseated(cluster.profile) && cluster.writes.is_majority() && ends_early && failure::is_pair(hit.element.scope);
+    return world::can_be_unseated(cluster.profile) && cluster.writes.is_majority() && ends_early && failure::is_pair(hit.element.scope);
   }
 
   // With the preferred leaders.

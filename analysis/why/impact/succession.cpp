@@ -7,6 +7,7 @@
 #include "analysis/why/recovery.hpp"
 #include "models/quorum/quorum.hpp"
 #include "models/world/clients/ways.hpp"
+#include "models/world/quiet.hpp"
 
 namespace nines::analysis {
 
@@ -83,7 +84,7 @@ bool Successions::is_outdated(const Replicas& replicas, const Replica& leader, c
 // end with one of the replicas that reach the most others.
 std::vector<const Replica*> Successions::candidates(const Replicas& replicas, const Replica& leader) const {
   std::ptrdiff_t needed = cluster_.needed_of(replicas);
-  const bool is_safe = !can_be_unseated(cluster_.profile);
+  const bool is_safe = !world::can_be_unseated(cluster_.profile);
   if (!is_safe)
     for (const Replica& one : replicas) needed = std::max(needed, reached(replicas, one));
   if (reached(replicas, leader) >= needed) return {&leader};

@@ -8,6 +8,7 @@
 
 #include "analysis/exact/kind.hpp"
 #include "analysis/exact/parts/slices.hpp"
+#include "analysis/exact/parts/steady_groups.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/world/quiet.hpp"
 #include "models/world/simulate.hpp"
@@ -41,7 +42,7 @@ world::Plan with_few_of(const world::Plan& plan, std::vector<std::size_t> restle
 std::string reason(const world::Plan& plan, const world::GroupPlan& group) {
   const world::Pace pace = pace_of(plan, group);
   const Duration silent_after = plan.profile(group).quiesce_after;
-  if (silent_after > 0ns && silent_after <= group.arrival_interval)
+  if (world::falls_silent_between_writes(plan.profile(group), group))
     return "each partition falls silent after " + analysis::human_time(seconds(silent_after), 3) + " and is woken by a write every " +
            analysis::human_time(seconds(group.arrival_interval), 3);
   const std::string wait = "followers wait " + analysis::human_time(seconds(plan.profile(group).election_timeout), 3) + " for their leader, and ";
@@ -118,6 +119,26 @@ Result<void> is_at_rest(const world::Options& world, std::uint64_t seed) {
   constexpr double most_events = 1e7;  // The limit per year. The methods `exact` and `rare` simulate hundreds of years.
   if (!unrest || (!unrest->is_unstable() && unrest->events_per_year < most_events)) return {};
   return fail({}, unrest->sentence() + " Only a simulation can follow that: give --method simulate");
+}
+
+Result<void> is_at_rest_when_sampled(const world::Options& world, std::uint64_t seed) {
+  const auto quiesces = [](const world::Cluster& cluster) { return cluster.profile.quiesce_after > 0ns; };
+  if (std::ranges::any_of(world.clusters, quiesces)) {
+    const auto steady = analysis::with_steady_groups(world::Plan(world));
+    if (steady && restless_groups(*steady).empty()) return {};
+  }
+  return is_at_rest(world, seed);
+}
+
+std::optional<analysis::Alarm> short_simulation_alarm(const world::Options& world, const analysis::Provenance& run) {
+  constexpr double enough_years = 10;
+  if (run.years >= enough_years || world.modes.empty() || world::has_script(world)) return std::nullopt;
+  if (is_at_rest(world, run.seed) || !is_at_rest_when_sampled(world, run.seed)) return std::nullopt;
+  const std::string why = unrest_of(world, run.seed).value_or(Unrest{}).why;
+  return analysis::Alarm{analysis::Alarm::Kind::unsolved,
+                         {},
+                         "This run simulated only " + analysis::human_time(run.years * seconds(year), 2) +
+                             ", so it misses most elections. The simulation is slow because " + why + ". Use --method exact."};
 }
 
 void fit_to_unrest(Scenario& scenario) {

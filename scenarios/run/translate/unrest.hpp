@@ -7,6 +7,7 @@
 #include <string>
 
 #include "analysis/stats/detail/alarm.hpp"
+#include "analysis/stats/provenance.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/result.hpp"
@@ -31,6 +32,12 @@ analysis::Alarm unrest_alarm(const Scenario& scenario, std::string sentence);
 // Fails if the clusters are unstable or never quiet. The methods `exact` and `rare` cannot answer such a scenario, because they examine single faults
 // in a cluster that is otherwise quiet.
 Result<void> is_at_rest(const world::Options& world, std::uint64_t seed);
+
+// The same for `exact`, which also samples groups that quiesce between their writes.
+Result<void> is_at_rest_when_sampled(const world::Options& world, std::uint64_t seed);
+
+// The alarm for a simulation of such groups that was too short to measure their elections.
+std::optional<analysis::Alarm> short_simulation_alarm(const world::Options& world, const analysis::Provenance& run);
 
 // Reduces the simulated years and replications of an unstable scenario so that a run takes seconds. Values that the scenario itself sets stay
 // unchanged.

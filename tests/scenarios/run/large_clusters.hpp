@@ -64,9 +64,14 @@ inline GapSum::Mean mean_of(const std::vector<Excess>& years, double Excess::*wh
   return mean;
 }
 
-// Returns the relative difference in the time in which some partition is down.
-inline double expect_what_is_simulated(const Large& large, const std::shared_ptr<const world::Plan>& plan, const GapSampler& sampler,
-                                       std::uint64_t seed, std::size_t simulated_years = 10) {
+// The time in which some partition is down.
+struct Compared {
+  GapSum::Mean sampled, solved, raw;  // `sampled` lacks what is extrapolated for other slices.
+  double difference() const { return solved.value / raw.value - 1; }
+};
+
+inline Compared compare_with_years(const Large& large, const std::shared_ptr<const world::Plan>& plan, const GapSampler& sampler, std::uint64_t seed,
+                                   std::size_t simulated_years) {
   const GapSum sum = sampled(sampler, 120);
   std::vector<Excess> years(simulated_years);
   for (std::size_t r = 0; r < years.size(); ++r)
@@ -75,16 +80,17 @@ inline double expect_what_is_simulated(const Large& large, const std::shared_ptr
   const auto expect_near = [&](const GapSum::Mean& solved, double Excess::*what, const char* name) {
     const GapSum::Mean simulated = mean_of(years, what);
     EXPECT_NEAR(solved.value, simulated.value, 5 * std::hypot(solved.error, simulated.error)) << name << ", seed " << seed << '\n' << large.text();
-    return solved.value / simulated.value - 1;
   };
   expect_near(sum.of_mean(), &Excess::mean_s, "mean");
   expect_near(sum.failovers(), &Excess::failovers, "failovers");
-  if (sum.is_of_slices()) {
-    const GapSum::Mean raw = mean_of(years, &Excess::some_s);
-    std::printf("relative to raw years, whose error is %.3f: %.3f in slices (%.3f), %.3f extrapolated (%.3f)\n", raw.error / raw.value,
-                sum.sampled_some().value / raw.value, sum.sampled_some().error / raw.value, sum.some().value / raw.value, sum.some().error / raw.value);
-  }
-  return expect_near(sum.some(), &Excess::some_s, "some");
+  expect_near(sum.some(), &Excess::some_s, "some");
+  return {sum.sampled_some(), sum.some(), mean_of(years, &Excess::some_s)};
+}
+
+// The same, but it returns only the relative difference.
+inline double expect_what_is_simulated(const Large& large, const std::shared_ptr<const world::Plan>& plan, const GapSampler& sampler,
+                                       std::uint64_t seed, std::size_t simulated_years = 10) {
+  return compare_with_years(large, plan, sampler, seed, simulated_years).difference();
 }
 
 }  // namespace nines::scenarios::large_clusters

@@ -1,5 +1,6 @@
 // The gaps of clusters with many partitions on each broker, sampled in slices (analysis/exact/parts/slices.hpp), against simulations of the whole
-// cluster. NINES_SLICE_CLUSTERS sets the number of random clusters.
+// cluster. NINES_SLICE_CLUSTERS sets the number of random clusters, and NINES_SLICE_FIRST the first of them.
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <cstdio>
@@ -30,17 +31,39 @@ Large random_cluster(std::uint64_t seed) {
   return large;
 }
 
+constexpr double z95 = 1.96;
+
+// The standard error of the extrapolated part, as a share of it, with which the 95 % interval would just contain the raw years.
+double needed_margin(const Compared& one) {
+  const double noise = std::hypot(one.raw.error, one.sampled.error * one.solved.value / one.sampled.value, 0.01 * one.solved.value);
+  const double lacking = std::pow((one.solved.value - one.raw.value) / z95, 2) - noise * noise;
+  return lacking > 0 ? std::sqrt(lacking) / (one.solved.value - one.sampled.value) : 0;
+}
+
+// The clusters 0 to 49 have calibrated the margin, so the test begins after them.
 TEST(Slices, GiveTheGapsOfRawSimulationsInRandomClusters) {
   const char* wanted = std::getenv("NINES_SLICE_CLUSTERS");
+  const char* wanted_first = std::getenv("NINES_SLICE_FIRST");
   const std::size_t count = wanted == nullptr ? 2 : std::strtoull(wanted, nullptr, 10);
+  const std::uint64_t first = wanted_first == nullptr ? 50 : std::strtoull(wanted_first, nullptr, 10);
   std::vector<Excess> differences;
-  for (std::uint64_t seed = 0; seed < count; ++seed) {
+  std::vector<double> margins;
+  std::size_t missed = 0;
+  for (std::uint64_t seed = first; seed < first + count; ++seed) {
     const Large large = random_cluster(seed);
     const auto plan = large.plan();
     const GapSampler sampler(plan, seed);
     ASSERT_TRUE(sampler.uses_slices()) << large.text();
-    differences.push_back({.some_s = expect_what_is_simulated(large, plan, sampler, seed, wanted == nullptr ? 10 : 30)});
+    const Compared one = compare_with_years(large, plan, sampler, seed, wanted == nullptr ? 10 : 30);
+    differences.push_back({.some_s = one.difference()});
+    margins.push_back(needed_margin(one));
+    missed += std::fabs(one.solved.value - one.raw.value) > z95 * std::hypot(one.solved.error, one.raw.error) ? 1U : 0U;
   }
+  std::ranges::sort(margins);
+  const auto rank = std::min(count, static_cast<std::size_t>(std::ceil(0.95 * static_cast<double>(count + 1))));
+  std::printf("the interval misses %zu of %zu clusters; they would calibrate the margin to %.2f\n", missed, count, margins.at(rank - 1));
+  // A true 95 % interval misses more than 6 of 50 in about one of 85 runs.
+  EXPECT_LE(missed, 1 + count / 10);
   const GapSum::Mean bias = mean_of(differences, &Excess::some_s);
   std::printf("%zu clusters: slices differ from simulations by %.2f %% on average, standard error %.2f %%, spread %.1f %%\n", count, 100 * bias.value,
               100 * bias.error, 100 * bias.error * std::sqrt(static_cast<double>(count)));
