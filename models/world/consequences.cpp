@@ -202,6 +202,8 @@ DataLost Consequences::loss_in_sync(const Consequence& fault, failure::Effect ef
   const InSyncRules& rules = options_.clusters[cluster_].in_sync.value().rules;
   const PartitionCounts& counts = fault.partitions;
   if (counts.all_inside > 0 && traits(effect).disk == failure::DiskDamage::all) return fault.from == RestoreFrom::nothing ? all : since_copy;
+  // Brokers give up the partitions that new controllers do not know.
+  if (fault.empties && counts.controllers_inside >= 1) return perhaps_all;
   const bool loses_power = failure::stops_machines(fault.element.scope, effect) && rules.writeback > 0ns;
   if (counts.all_inside > 0 && traits(effect).stops && (loses_power || traits(effect).damages_disks())) return last_writes;
   const bool replaces_leader = counts.leader_moves > 0 || counts.no_quorum > counts.all_inside;
