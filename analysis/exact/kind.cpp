@@ -35,8 +35,9 @@ class WorldContent : public Content<WorldContent> {
     add(from, to, law);
   }
   void put(const topology::Topology& topology) {
-    const auto& [regions, zones, racks, nodes, same_node, same_zone, same_region, other_region, between] = topology;
+    const auto& [regions, zones, racks, nodes, same_node, same_zone, same_region, other_region, between, has_own_sites] = topology;
     add(regions, zones, racks, nodes, same_node, same_zone, same_region, other_region, between);
+    if (has_own_sites) add(has_own_sites);
   }
   void put(const world::Broker& broker) {
     const auto& [name, node, flush] = broker;

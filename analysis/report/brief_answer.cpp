@@ -85,8 +85,8 @@ std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expect
   std::string all = text + ": " + with_commas(names);
   if (width(all) > longest_verdict && names.size() > 1)
     all = text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
-  const std::string slow = verdict.is_met() ? slow_clients_said(verdict.scope) : "";
-  return slow.empty() ? all : all + ". " + slow;
+  const std::string caveats = verdict.is_met() ? caveats_said(verdict.scope) : "";
+  return caveats.empty() ? all : all + ". " + caveats;
 }
 
 std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject) {

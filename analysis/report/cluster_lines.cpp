@@ -252,8 +252,7 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
   if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + time_said(clients_s) + ')';
   if (outage && outage->takes_s) words += "; if " + place(*outage) + " only fails, writes resume after " + time_said(*outage->takes_s);
   if (deletion && deletion->takes_s)
-    words += "; if data are deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s) +
-             (retention && retention->is_enough ? ", plus the work since" : "");
+    words += "; if data are deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s);
   if (const std::string stopped = region_takes_line(figures).words; !stopped.empty())
     words += "; the RTO does not cover " + stopped + ", whose programs run in one " + region;
   else if (figures.cluster.has_lone_optimize)

@@ -31,8 +31,14 @@ Json scope_json(const VerdictScope& scope) {
     Json& item = left_out.emplace_back(Json{{"kind", key_of(one.kind)}, {"text", one.words}});
     if (one.kind == Omission::Kind::unread) item.update(Json{{"file", one.place.file}, {"line", one.place.line}});
   }
-  return {{"clusters", scope.clusters}, {"judged", scope.judged},         {"each_cluster", scope.is_of_each_cluster}, {"left_out", left_out},
-          {"assumed", scope.assumed},   {"decided_by", scope.decided_by}, {"clients_take_s", scope.clients_take_s}};
+  return {{"clusters", scope.clusters},
+          {"judged", scope.judged},
+          {"each_cluster", scope.is_of_each_cluster},
+          {"left_out", left_out},
+          {"assumed", scope.assumed},
+          {"decided_by", scope.decided_by},
+          {"clients_take_s", scope.clients_take_s},
+          {"missed_by_requests", scope.missed_by_requests}};
 }
 
 Json verdict_json(const DesignVerdict& verdict) {

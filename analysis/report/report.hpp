@@ -59,6 +59,7 @@ struct VerdictScope {
   std::vector<std::string> assumed{};     // Inputs that the user's files do not give: "machine m6i.xlarge".
   std::vector<std::string> decided_by{};  // A sentence for each outcome that a plausible other assumption would turn.
   double clients_take_s = 0;              // The longest wait of clients or job workers, if it exceeds a recovery target that is met.
+  double missed_by_requests = 0;          // An availability target that the uptime meets and the share of successful requests does not.
 };
 
 // What an answer is about, for its first lines.

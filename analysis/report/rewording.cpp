@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "analysis/report/words.hpp"
+#include "analysis/report/cluster_lines.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -48,6 +49,7 @@ void replace_noun(std::string& text, const std::string& usual, const std::string
 
 ProductWords table_words(std::span<const ProductWords> products) {
   ProductWords words{.broker = shared_noun(products, &ProductWords::broker), .partition = shared_noun(products, &ProductWords::partition)};
+  words.has_own_sites = !products.empty() && std::ranges::all_of(products, &ProductWords::has_own_sites);
   for (const ProductWords& product : products) words.names.insert(words.names.end(), product.names.begin(), product.names.end());
   return words;
 }
@@ -76,26 +78,37 @@ void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words) {
 
 std::string reworded(std::string_view text, const ProductWords& words) {
   std::string out(text);
+  const auto replace = [&](const std::string& noun, const std::string& own) {
+    replace_noun(out, noun, own, words.names);
+    replace_noun(out, capitalized(noun), capitalized(own), words.names);
+  };
   const ProductWords usual;
   for (const auto noun : {&ProductWords::broker, &ProductWords::partition}) {
     if (words.*noun == usual.*noun) continue;
-    replace_noun(out, usual.*noun, words.*noun, words.names);
-    replace_noun(out, capitalized(usual.*noun), capitalized(words.*noun), words.names);
+    replace(usual.*noun, words.*noun);
   }
+  if (!words.has_own_sites) return out;
+  replace(PlaceWords{}.zone, own_places.zone);
+  replace(PlaceWords{}.region, own_places.region);
   return out;
+}
+
+ShortAnswer reworded(ShortAnswer answer, const ProductWords& words) {
+  const auto one = [&](std::string& text) { text = reworded(text, words); };
+  for (auto* texts : {&answer.alarms, &answer.sentences, &answer.table.notes, &answer.losses.notes}) std::ranges::for_each(*texts, one);
+  for (AnswerLine& line : answer.lines) {
+    one(line.figure);
+    one(line.words);
+  }
+  for (AnswerTable::Heading& heading : answer.table.headings) one(heading.title);
+  return answer;
 }
 
 Book reworded(Book book, const ProductWords& words) {
   const auto one = [&](std::string& text) { text = reworded(text, words); };
   const auto all = [&](std::vector<std::string>& texts) { std::for_each(texts.begin(), texts.end(), one); };
-  for (auto* texts :
-       {&book.answer.alarms, &book.answer.sentences, &book.brief.alarms, &book.brief.sentences, &book.answer.table.notes, &book.headline, &book.notes})
-    all(*texts);
-  for (AnswerLine& line : book.answer.lines) {
-    one(line.figure);
-    one(line.words);
-  }
-  for (AnswerTable::Heading& heading : book.answer.table.headings) one(heading.title);
+  book.answer = reworded(std::move(book.answer), words);
+  for (auto* texts : {&book.brief.alarms, &book.brief.sentences, &book.headline, &book.notes}) all(*texts);
   for (Sheet& sheet : book.sheets) {
     one(sheet.title);
     one(sheet.method);

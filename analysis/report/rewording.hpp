@@ -1,5 +1,5 @@
 // Tables and sentences are written with the nouns "broker" and "partition". These functions put a product's own nouns in their place, for people.
-// Pages do the same in page/shared/elements.js.
+// On premises, they also replace "zone" and "region". Pages do the same in page/shared/elements.js.
 #pragma once
 
 #include <span>
@@ -23,6 +23,7 @@ void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words);
 
 // "2 brokers" gives "2 servers". Keys, options and names stay: cluster.brokers, 'brokers: 3', brokers-0, zone-partition, pool brokers.
 std::string reworded(std::string_view text, const ProductWords& words);
+ShortAnswer reworded(ShortAnswer answer, const ProductWords& words);
 // Keys of tables and columns stay, and so do cells of one word, which may be names.
 Book reworded(Book book, const ProductWords& words);
 

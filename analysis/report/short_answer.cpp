@@ -20,6 +20,7 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "analysis/report/scorecard/views.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -27,9 +28,10 @@ namespace {
 std::string places(const Subject::Cluster& cluster) {
   std::vector<std::string> regions;
   for (const std::string& region : cluster.regions) regions.push_back(plain(region));
-  if (regions.size() > 3) return number_of(regions.size(), "region", "regions");
+  const ProductWords own{.has_own_sites = cluster.words.has_own_sites};
+  if (regions.size() > 3) return reworded(number_of(regions.size(), "region", "regions"), own);
   if (regions.size() > 1) return listed(regions);
-  return (cluster.zones == 1 ? "one zone" : number_of(cluster.zones, "zone", "zones")) + (regions.empty() ? "" : " of " + regions.front());
+  return reworded(cluster.zones == 1 ? "one zone" : number_of(cluster.zones, "zone", "zones"), own) + (regions.empty() ? "" : " of " + regions.front());
 }
 
 // "inside the region"
@@ -38,12 +40,18 @@ std::string clients_place(const Subject& subject) {
   return std::string(subject.clients == Subject::Clients::inside ? "inside" : "outside") + (has_one ? " the region" : " the regions");
 }
 
+ShortAnswer with_own_places(ShortAnswer answer, const Report& report) {
+  return reworded(std::move(answer), {.has_own_sites = table_words(report.subject).has_own_sites});
+}
+
 class Writer {
  public:
   explicit Writer(const Report& report) : report_(report), subject_(report.subject), verdict_(verdict_of(report)) {
     for (const Subject::Cluster& cluster : subject_.clusters)
       clusters_.push_back({&report.metrics, subject_.clusters.size() > 1 ? cluster.name + '.' : std::string(), cluster});
     if (clusters_.empty()) clusters_.push_back({&report.metrics, {}});
+    for (ClusterFigures& figures : clusters_)
+      if (figures.cluster.words.has_own_sites) figures.places = own_places;
   }
 
   ShortAnswer write() {
@@ -285,8 +293,10 @@ std::string title_of(const std::string& scenario, const Subject& subject) {
   return text + ": " + cluster.words.brokers(cluster.brokers) + " in " + places(cluster) + (groups.empty() ? "" : ", " + groups) + scope_said(products);
 }
 
-ShortAnswer short_answer(const Report& report) { return Writer(report).write(); }
+ShortAnswer short_answer(const Report& report) { return with_own_places(Writer(report).write(), report); }
 
-ShortAnswer brief_answer(const Report& report, std::vector<std::string> next) { return Writer(report).write_brief(std::move(next)); }
+ShortAnswer brief_answer(const Report& report, std::vector<std::string> next) {
+  return with_own_places(Writer(report).write_brief(std::move(next)), report);
+}
 
 }  // namespace nines::analysis

@@ -98,6 +98,16 @@ double longest_wait_beyond_targets(std::span<const Expectation> requirements, co
   return longest_s;
 }
 
+// The strictest availability target that is met, if fewer requests than that succeed. A requirement on the requests is judged by itself.
+double target_missed_by_requests(std::span<const Expectation> requirements, const Metrics& metrics) {
+  if (std::ranges::count(requirements, named::requests_succeeded, &Expectation::metric) > 0) return 0;
+  double target = 0;
+  for (const Expectation& line : requirements)
+    if (line.verdict == Verdict::passed) target = std::max(target, required_uptime(line).value_or(0));
+  const Metric* succeeded = worst_of(metrics, named::requests_succeeded);
+  return succeeded != nullptr && succeeded->value.value_or(1) < target ? target : 0;
+}
+
 std::string unread_said(std::vector<std::string> names) {
   constexpr std::size_t most_named = 3;
   const std::size_t all = names.size();
@@ -121,6 +131,7 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
   }
   if (verdict.service_level) verdict.scope.judged.push_back(verdict.service_level->text);
   verdict.scope.clients_take_s = longest_wait_beyond_targets(requirements, metrics);
+  verdict.scope.missed_by_requests = target_missed_by_requests(requirements, metrics);
   if (verdict.scope.clusters.size() > 1) judge_whole(requirements, metrics, verdict);
 }
 
@@ -138,10 +149,17 @@ std::vector<std::string> left_out_said(std::span<const Omission> left_out) {
   return all;
 }
 
-std::string slow_clients_said(const VerdictScope& scope) {
-  if (scope.clients_take_s <= 0) return {};
-  return "Some clients need " + time_said(scope.clients_take_s) +
+std::string caveats_said(const VerdictScope& scope) {
+  std::string words;
+  if (scope.missed_by_requests > 0) words = "But fewer than " + level_text(scope.missed_by_requests) + " of the requests succeed.";
+  if (scope.clients_take_s <= 0) return words;
+  return words + (words.empty() ? "" : " ") + "Some clients need " + time_said(scope.clients_take_s) +
          " to recover, which is longer than the target. Shorten their timeouts as 'nines explain' proposes.";
+}
+
+std::string requests_caveat(const DesignVerdict& verdict) {
+  const double target = verdict.is_met() ? verdict.scope.missed_by_requests : 0;
+  return target > 0 ? "requests miss " + level_text(target) : "";
 }
 
 std::string guess_said(const Expectation& line) {

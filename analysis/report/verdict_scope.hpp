@@ -16,8 +16,11 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
 // Sentences on what was left out. Unread settings share one, which names the first few.
 std::vector<std::string> left_out_said(std::span<const Omission> left_out);
 
-std::string slow_clients_said(const VerdictScope& scope);  // Empty if they recover within every target.
-std::string guess_said(const Expectation& line);           // "Whether ... holds depends on ...". The line must have a guess.
-std::string_view key_of(Omission::Kind kind);              // In JSON: "unread".
+// Sentences on what clients experience although the targets are met. Empty if the targets hold for them too.
+std::string caveats_said(const VerdictScope& scope);
+std::string requests_caveat(const DesignVerdict& verdict);  // "requests miss 99.95 %", or empty.
+
+std::string guess_said(const Expectation& line);  // "Whether ... holds depends on ...". The line must have a guess.
+std::string_view key_of(Omission::Kind kind);     // In JSON: "unread".
 
 }  // namespace nines::analysis

@@ -58,6 +58,13 @@ constexpr std::uint64_t calendar_key = 0x7765656b;  // All who keep hours keep t
 
 Instant later(Instant t, Duration d) { return d >= never - t ? never : t + d; }
 
+// A site with one hall fails with that hall. A cloud's region has more zones than a scenario uses, so it goes on.
+Element place_hit(const Site& site, const Element& element) {
+  if (!site.has_own_sites || element.scope != Scope::zone) return element;
+  const std::uint32_t region = site.zone_region[element.a];
+  return std::ranges::count(site.zone_region, region) == 1 ? Element{Scope::region, region, 0} : element;
+}
+
 }  // namespace
 
 std::vector<Element> elements_of(const Site& site, const Mode& mode) {
@@ -67,7 +74,7 @@ std::vector<Element> elements_of(const Site& site, const Mode& mode) {
   if (mode.effect == Effect::full_disk) return elements;
   if (scope == Scope::backbone && mode.effect != Effect::cut_clients && site.regions.size() < 2) return elements;
   if (!is_pair(scope)) {
-    for (std::uint32_t i = 0; i < n; ++i) elements.push_back({scope, i, 0});
+    for (std::uint32_t i = 0; i < n; ++i) elements.push_back(place_hit(site, {scope, i, 0}));
     if (!mode.components.empty()) {
       SIM_CHECK(scope == Scope::component || scope == Scope::external, "a component's own mode hits what is no component");
       const std::vector<std::string>& of = scope == Scope::component ? site.process_component : site.external_component;
@@ -98,7 +105,7 @@ Named find_element(const Site& site, const std::vector<std::string>& names) {
     const std::vector<std::string>& list = names_of(site, scope);
     const std::uint32_t a = place(list, names[0]);
     if (a == list.size()) continue;
-    if (names.size() == 1) return {{scope, a, 0}, true};
+    if (names.size() == 1) return {place_hit(site, {scope, a, 0}), true};
     const std::uint32_t b = place(list, names[1]);
     if (b == list.size()) continue;
     if (scope == Scope::broker) return {{Scope::broker_pair, a, b}, true};
@@ -115,6 +122,7 @@ Element struck(const Mode& mode, const Element& element, const Element& whole, d
 }
 
 Element enclosing(const Site& site, const Element& element, Scope to) {
+  if (element.scope == Scope::region && to == Scope::region) return element;  // See place_hit().
   SIM_CHECK(encloses(to, element.scope), "a fault grows to what does not enclose it");
   const auto in = [&](Scope scope, std::uint32_t index) { return index == Site::nowhere ? element : Element{scope, index, 0}; };
   std::uint32_t at = element.a;

@@ -42,6 +42,7 @@ struct Site {
   std::vector<std::string> processes, externals, process_component, external_component;
   std::vector<std::string> backbones{"backbone"};
   std::shared_ptr<const StartTable> starts{};  // What a timeline adds to each stop. Null: nothing.
+  bool has_own_sites{};                        // A fault of the only hall of a site then hits the site.
   static constexpr std::uint32_t nowhere = 0xffffffff;
 };
 

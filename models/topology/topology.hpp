@@ -58,6 +58,7 @@ struct Topology {
   LinkLaw same_region;   // Between zones of a region.
   LinkLaw other_region;  // Between regions that `between` does not name.
   std::vector<LinkBetween> between;
+  bool has_own_sites{};  // The regions are data centres, and the zones are all of their halls.
 
   RegionId region_of(NodeId node) const { return zones[nodes[node.index()].zone.index()].region; }
   Distance distance(NodeId from, NodeId to) const;

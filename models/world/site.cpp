@@ -9,6 +9,7 @@ namespace nines::world {
 
 failure::Site site_of(const Options& options) {
   failure::Site site;
+  site.has_own_sites = options.topology.has_own_sites;
   for (const Broker& broker : options.brokers) {
     site.brokers.push_back(broker.name);
     site.broker_node.push_back(broker.node.value);

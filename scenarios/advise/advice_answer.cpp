@@ -34,6 +34,7 @@
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -396,11 +397,12 @@ analysis::Book book_of(const Advice& advice) {
   if (!advice.rankings.empty()) book.sheets.push_back(ranking_sheet(advice.rankings));
   if (!advice.claims.empty()) book.sheets.push_back(claims_sheet(advice));
   if (!advice.plan.empty()) book.sheets.push_back(plan_sheet(advice));
-  if (!advice.whole) return book;
-  book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));
-  if (const Priced* priced = advice.whole->evaluation->costs().bill())
-    for (analysis::Sheet& sheet : bill_sheets(priced->bill)) book.sheets.push_back(std::move(sheet));
-  return book;
+  if (advice.whole) {
+    book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));
+    if (const Priced* priced = advice.whole->evaluation->costs().bill())
+      for (analysis::Sheet& sheet : bill_sheets(priced->bill)) book.sheets.push_back(std::move(sheet));
+  }
+  return reworded(std::move(book), {.has_own_sites = advice.needs.has_own_sites()});
 }
 
 }  // namespace nines::scenarios

@@ -20,6 +20,7 @@
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/request_losses.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -140,7 +141,9 @@ std::string main_cause_said(const Source& source, const Evaluation& evaluation, 
   for (const failure::Mode& mode : world.services.modes)
     if (mode.name == name && per_year == 0)
       per_year = static_cast<double>(failure::elements_of(world::site_of(world), mode).size()) * seconds(year) / mode.up_time.mean_s();
-  const std::string often = per_year > 0 ? " (" + analysis::frequency_said(per_year) + ')' : "";
+  // The table of failures has the frequency of its faults. It counts only the places at which they do harm.
+  const bool has_row = std::ranges::any_of(world.modes, [&](const failure::Mode& mode) { return mode.name == name && loss_kind_of(mode); });
+  const std::string often = per_year > 0 && !has_row ? " (" + analysis::frequency_said(per_year) + ')' : "";
   return analysis::faults_called(name) + often + ": about " + analysis::said(5 * std::round(20 * most / all)) +
          " % of the failed requests. Remedy: " + remedy_for(name, most, source, cluster, figures);
 }

@@ -420,6 +420,7 @@ Film cut(const Scenario& scenario, const Played& played, Moment& moment, Partiti
   Film film = Cutter(scenario, played, partition).film(moment);
   const analysis::ProductWords words = table_words_of(scenario);
   film.broker_noun = words.broker;
+  film.has_own_sites = words.has_own_sites;
   film.partition_noun = words.partition;
   return film;
 }

@@ -93,6 +93,7 @@ struct Film {
   std::string subtitle{};  // Which incident or outage this is, and the size of the cluster.
   std::vector<Span> spans{};
   std::string broker_noun = "broker", partition_noun = "partition";  // The page puts them into all texts.
+  bool has_own_sites = false;                                        // The page then also says "site" and "hall".
 };
 
 // Simulates the brokers of the incident again, event by event. They do the same as in `played`; the fingerprints are compared.

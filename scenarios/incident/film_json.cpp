@@ -6,6 +6,7 @@
 
 #include "analysis/report/page.hpp"
 #include "scenarios/incident/film.hpp"
+#include "analysis/report/cluster_lines.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -71,10 +72,14 @@ std::string json(const Film& film) {
   out.text("cluster", film.cluster);
   out.number("partition", film.partition);
   out.number("length", micros(film.length));
-  if (const Film usual; film.broker_noun != usual.broker_noun || film.partition_noun != usual.partition_noun) {
+  if (const Film usual; film.broker_noun != usual.broker_noun || film.partition_noun != usual.partition_noun || film.has_own_sites) {
     out.open("nouns");
     out.text("broker", film.broker_noun);
     out.text("partition", film.partition_noun);
+    if (film.has_own_sites) {
+      out.text("zone", analysis::own_places.zone);
+      out.text("region", analysis::own_places.region);
+    }
     out.close();
   }
   out.open("places");

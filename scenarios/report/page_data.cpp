@@ -306,8 +306,9 @@ std::string page_data(const std::vector<Findings>& answers, const Designs* desig
   products.reserve(answers.size());
   for (const Findings& found : answers) products.push_back(table_words(found.report.subject));
   const analysis::ProductWords words = analysis::table_words(products), usual;
-  if (words.broker != usual.broker || words.partition != usual.partition)
+  if (words.broker != usual.broker || words.partition != usual.partition || words.has_own_sites)
     page["nouns"] = {{"broker", words.broker}, {"partition", words.partition}, {"names", words.names}};
+  if (words.has_own_sites) page["nouns"].update({{"zone", analysis::own_places.zone}, {"region", analysis::own_places.region}});
   if (designs != nullptr) page["designs"] = Json::parse(designs_json(*designs));
   if (designs != nullptr && designs->paper) page["paper"] = Json::parse(paper_json(*designs->paper));
   return page.dump(-1, ' ', false, Json::error_handler_t::replace);

@@ -28,6 +28,8 @@
 #include "scenarios/run/translate/translate.hpp"
 #include "analysis/report/scorecard/views.hpp"
 #include "scenarios/schema/hours.hpp"
+#include "analysis/report/verdict_scope.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -54,7 +56,8 @@ PaperColumn paper_column(const PaperOption& option, const analysis::PlaceWords& 
 
 Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
   const double slow_s = option.verdict.scope.clients_take_s;
-  const std::string caveat = !option.caveat.empty() || slow_s <= 0 ? option.caveat : "some clients need " + analysis::time_said(slow_s);
+  std::string caveat = analysis::requests_caveat(option.verdict);
+  if (caveat.empty() && slow_s > 0) caveat = "some clients need " + analysis::time_said(slow_s);
   if (option.verdict.is_met() && option.objection.empty()) return {score.text + (caveat.empty() ? "" : ", but " + caveat), option.standing};
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
   return {option.verdict.is_met() ? "warned of" : score.text,
@@ -256,6 +259,15 @@ std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title,
   paper.title = title;
   paper.author = author;
   return std::make_shared<const Paper>(std::move(paper));
+}
+
+void use_own_places(Paper& paper) {
+  const auto reword = [](std::string& text) { text = analysis::reworded(text, {.has_own_sites = true}); };
+  for (auto* texts : {&paper.sentences, &paper.alarms, &paper.notes}) std::ranges::for_each(*texts, reword);
+  for (auto* lines : {&paper.requirements, &paper.sizes, &paper.assumptions, &paper.ways_out, &paper.answers})
+    for (Paper::Line& line : *lines) reword(line.words);
+  for (Paper::Row& row : paper.figures)
+    for (Paper::Cell& cell : row.cells) reword(cell.note);
 }
 
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole) {

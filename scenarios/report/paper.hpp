@@ -60,6 +60,9 @@ struct Paper {
   std::shared_ptr<const analysis::board::Board> board{};  // On the first page, without its headline. The third has `figures` and `losses`.
 };
 
+// Calls regions sites, and zones halls.
+void use_own_places(Paper& paper);
+
 // A design whose figures are known. Making a paper of it neither solves nor simulates anything.
 struct PaperOption {
   std::string title;
@@ -71,7 +74,6 @@ struct PaperOption {
   analysis::DesignVerdict verdict{};
   std::string objection{};            // If the verdict's own words do not say why it is ruled out.
   std::string break_even{}, lever{};  // Only of the first option. They may be empty.
-  std::string caveat{};               // Of a verdict that is met.
   std::optional<double> promise{};    // The service level that the user wants.
 };
 

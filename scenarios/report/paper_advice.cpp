@@ -31,6 +31,7 @@
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/advise/answer/advice_board.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -46,7 +47,6 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
   option.metrics = scorecard_metrics(alternative.candidate, needs);
   option.verdict = as_required(alternative.candidate.verdict);
   option.objection = alternative.objection;
-  option.caveat = requests_caveat(alternative.candidate, needs);
   return option;
 }
 
@@ -77,7 +77,6 @@ std::vector<PaperOption> advised_options(const Advice& advice, const std::string
   options.front().objection = advice.alternatives.front().objection;
   options.front().break_even = advice.break_even;
   options.front().lever = advice.lever;
-  options.front().caveat = requests_caveat(advice.choice.value(), advice.needs);
   options.front().promise = advice.needs.promise;
   for (const Alternative& other : others) options.push_back(alternative_option(other, advice.needs));
   return options;
@@ -221,6 +220,7 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   if (!advice.changes.empty()) own.push_back({"Limits", fmt::format("the advice changes if {}", fmt::join(advice.changes, ", or if "))});
   if (!advice.estimated_trips.empty()) own.push_back({"Round trips", "estimated from the distance: " + analysis::listed(advice.estimated_trips)});
   paper.assumptions.insert(paper.assumptions.begin(), own.begin(), own.end());
+  if (needs.has_own_sites()) use_own_places(paper);
   return paper;
 }
 

@@ -182,6 +182,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   add_requirements(decision, paper);
   add_obstacle_rules(options, paper);
   if (options.front().scenario != nullptr) add_terms(*options.front().scenario, paper);
+  if (std::ranges::all_of(sides, [](const Side& side) { return side.scenario && has_own_sites(*side.scenario); })) use_own_places(paper);
   return paper;
 }
 

@@ -164,6 +164,7 @@ std::string scope_of(const Scenario& scenario) { return analysis::scope_said(wor
 
 analysis::ProductWords table_words_of(const Scenario& scenario) {
   analysis::ProductWords words = analysis::table_words(words_of_clusters(scenario));
+  words.has_own_sites = has_own_sites(scenario);
   analysis::keep_names(scenario.faults, words);
   for (const Cluster& cluster : scenario.clusters) analysis::keep_name(cluster.name, words);
   return words;

@@ -30,7 +30,7 @@ constexpr FieldRow field_rows[] = {
     {"product", "Product", FormField::Kind::choice, "The product and its release. It brings its own timers and rules."},
     {"region", "Region", FormField::Kind::choice, "Where the brokers run. It decides the prices."},
     {"regions", "Regions", FormField::Kind::count, "The number of a cloud's regions, or of your own data centres.", nullptr, 15},
-    {"zones", "Zones in each", FormField::Kind::count, "The number of zones or halls with brokers. Each has its own power and network.", nullptr, most_zones_of_a_region},
+    {"zones", "Zones in each", FormField::Kind::count, "The number of zones with brokers. Each has its own power and network.", nullptr, most_zones_of_a_region},
     {"region2", "Second region", FormField::Kind::choice, "Its distance to the first adds to every write."},
     {"region3", "Third region", FormField::Kind::choice, "With three, a majority survives the loss of any one."},
     {"rtt", "Round trip", FormField::Kind::text, "What ping shows between the regions or data centres.", nullptr, 0, "4ms"},

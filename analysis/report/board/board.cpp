@@ -6,6 +6,7 @@
 
 #include "analysis/report/board/parts.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "analysis/report/verdict_scope.hpp"
 
 namespace nines::analysis::board {
 namespace {
@@ -52,7 +53,8 @@ std::string remark_on(const Design& design, Question::Kind kind) {
   if (const std::string objection = objection_to(design); !objection.empty())
     return (design.is_ruled_out() ? "✗ " : "? ") + objection;
   if (design.metrics.empty()) return "no figures";
-  if (!design.caveat.empty()) return verdict_text(verdict) + ", but " + design.caveat;
+  if (const std::string caveat = requests_caveat(verdict); !caveat.empty())
+    return verdict_text(verdict) + ", but " + caveat;
   if (!verdict.scope.decided_by.empty() && verdict.requirements > 0)
     return verdict_text(verdict) + ", but an assumption decides that";
   return is_list ? verdict_text(verdict) : "";

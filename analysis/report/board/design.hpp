@@ -53,7 +53,6 @@ struct Design : Terms {
 
   DesignVerdict verdict{};
   std::string objection{};  // A few words that rule it out although its verdict does not.
-  std::string caveat{};     // A few words on a verdict that is met.
   bool has_error = false;   // It could not be evaluated.
 
   double command_bytes = 0;

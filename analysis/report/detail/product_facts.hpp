@@ -15,6 +15,7 @@ struct ProductWords {
   std::string broker = "broker", partition = "partition", appends = "appends";
   std::string scope{};               // If the model covers only a part of the product: "Kafka's controllers only, not its data partitions".
   std::vector<std::string> names{};  // Words for the user's own names, such as "rack partitions", whose nouns must stay.
+  bool has_own_sites{};              // The cluster runs on premises, so regions are called sites, and zones halls.
 
   std::string brokers(std::size_t number) const;     // "3 servers"
   std::string partitions(std::size_t number) const;  // "1 stream"

@@ -146,6 +146,7 @@ class Scorer {
     score.unit = metric->unit;
     score.cluster = MetricName(*metric).cluster();
     if (design_.verdict.misses(row.metric) || is_unbounded(*metric)) score.mark = Mark::bad;
+    if (row.metric == named::requests_succeeded && design_.verdict.scope.missed_by_requests > 0) score.mark = Mark::bad;
     if (row.metric == named::throughput_healthy && throughput_line(figures, Limits::unsaid).mark == Mark::bad) score.mark = Mark::bad;
     if (row.metric == named::throughput_zone_lost && figures.value(row.metric).value_or(without_end) < figures.cluster.demand_per_s)
       score.mark = Mark::bad;
@@ -222,7 +223,8 @@ std::string Score::note() const {
   return words.substr(std::min(words.size(), words.find_first_not_of(":;,. ", text.size())));
 }
 
-Scorecard scorecard_of(const ScoredDesign& design) {
+Scorecard scorecard_of(ScoredDesign design) {
+  if (design.subject != nullptr && table_words(*design.subject).has_own_sites) design.places = own_places;
   const Scorer scorer(design);
   Scorecard card;
   card.reserve(score_rows().size());

@@ -62,7 +62,7 @@ struct ScoredDesign {
   ProductWords words{};      // They apply without a subject.
   double command_bytes = 0;  // The same. See Subject::Cluster.
 };
-Scorecard scorecard_of(const ScoredDesign& design);
+Scorecard scorecard_of(ScoredDesign design);
 
 // The metric of this name. If it has no cluster's prefix and there are several clusters, that of the worst one. Null if there is none.
 const Metric* worst_of(const Metrics& metrics, std::string_view name);

@@ -13,6 +13,7 @@
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/board_design.hpp"
+#include "analysis/report/verdict_scope.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -83,7 +84,6 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
     const analysis::Metrics metrics = is_choice ? advice.report.metrics : scorecard_metrics(*option.candidate, needs);
     auto& design = question.designs.emplace_back(design_of(as_label(option.title, needs), {&metrics, option.verdict, nullptr, cluster}, terms));
     if (option.is_warned_of && option.verdict.is_met()) design.objection = "has a warning";
-    design.caveat = requests_caveat(*option.candidate, needs);
   }
   analysis::board::Board board = board_of(question);
   board.left_out = 0;  // The title says how many designs were searched.
@@ -97,7 +97,7 @@ std::string reason_for_choice(const Advice& advice) {
                                          : "Of the designs searched, it is the cheapest that meets every requirement";
   if (!needs.start && !needs.allows_more_regions()) words += " in one region";
   words += needs.lasting ? ", with the layout that the third year needs." : ".";
-  if (requests_caveat(advice.choice.value(), needs).empty()) return words;
+  if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
          ": fewer requests than that succeed.";
 }

@@ -24,6 +24,7 @@
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "analysis/report/rewording.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -109,7 +110,7 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
     answer.spacing = analysis::ShortAnswer::Spacing::before_tables;
   }
   answer.next = files;  // They never give way.
-  return answer;
+  return reworded(std::move(answer), {.has_own_sites = advice.needs.has_own_sites()});
 }
 
 }  // namespace nines::scenarios

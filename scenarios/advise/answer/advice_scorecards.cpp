@@ -15,6 +15,7 @@
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "analysis/report/verdict_scope.hpp"
 
 namespace nines::scenarios {
 
@@ -40,7 +41,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
     if (score.row->is_verdict())
       score.words = !verdict.is_met() && verdict.missed.empty() ? score.text + ": see above"
                                                                 : verdict_words(verdict, advice.report.expectations, analysis::requirement_named);
-  const std::string caveat = requests_caveat(advice.choice.value(), advice.needs);
+  const std::string caveat = analysis::requests_caveat(advice.choice.value().verdict);
   for (analysis::Score& score : card) {
     if (score.row->is_verdict() && !caveat.empty()) score.words += "; but " + caveat;
     if (score.row->metric == analysis::named::throughput_healthy && score.is_known)
@@ -55,11 +56,6 @@ bool lacks_one_machine(const Advice& advice) {
       needs.business.hosting == Hosting::managed || (needs.business.storage == StorageKind::rdbms && needs.business.has("optimize"));
   if (!advice.fits || advice.alternatives.empty() || needs.start || !needs.only.empty() || !needs.without.empty() || needs_second_store) return false;
   return std::ranges::none_of(advice.alternatives, [](const Alternative& one) { return matches(one.candidate.design, "machines=1"); });
-}
-
-std::string requests_caveat(const Candidate& design, const Needs& needs) {
-  const bool do_requests_miss = design.verdict.is_met() && 1 - design.failed_minutes / minutes_a_year < needs.asked_uptime();
-  return do_requests_miss ? "requests miss " + analysis::level_text(needs.asked_uptime()) : "";
 }
 
 std::string needed_said(const Needs& needs) {

@@ -35,8 +35,6 @@ inline bool is_asked_about(const Alternative& one) {
 // Whether the search has looked for a single machine in vain.
 bool lacks_one_machine(const Advice& advice);
 inline constexpr const char* no_single_machine = "No type of machine in this search is large enough to run everything alone.";
-// "requests miss 99.95 %" if the design meets the availability that was asked for, and its requests do not. Otherwise empty.
-std::string requests_caveat(const Candidate& design, const Needs& needs);
 std::string needed_said(const Needs& needs);  // "24/s at peaks, 36.9/s with the margin"
 // The failure that loses the most data, and the one that fails the most requests. Empty if there is none.
 std::string worst_failure_said(const analysis::Scorecard& card);

@@ -62,7 +62,8 @@ SiteLoss site_loss_of(const world::Options& world, std::size_t cluster) {
     }
   }
   loss.is_zone = zones.size() == 1 && !loss.loses_backups;  // Backups in the same region survive the loss of a zone.
-  if (loss.is_zone) losses.add(losses_of(world, consequences, failure::Scope::zone, restore));
+  const bool is_only_hall = zones.size() == 1 && world.topology.has_own_sites && world.topology.zones.size() == world.topology.regions.size();
+  if (loss.is_zone || is_only_hall) losses.add(losses_of(world, consequences, failure::Scope::zone, restore));
   loss.per_year = losses.per_year;
   if (losses.per_year > 0) loss.elsewhere_s = losses.duration_s / losses.per_year;
   return loss;

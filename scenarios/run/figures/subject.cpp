@@ -73,6 +73,7 @@ analysis::InSyncFacts in_sync_facts(const Cluster& cluster, const world::InSyncR
 void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, const world::Options& world, std::size_t index) {
   const Product& product = product_of(written);
   cluster.words = product.words;
+  cluster.words.has_own_sites = world.topology.has_own_sites;
   analysis::keep_names(world.modes, cluster.words);
   for (const world::Cluster& named : world.clusters) analysis::keep_name(named.name, cluster.words);
   cluster.is_one_group = product.is_one_group;

@@ -174,6 +174,7 @@ std::optional<world::BackupRestore> restore_of(const Scenario& scenario, std::ui
 world::Options clusters_in_place(const Scenario& scenario) {
   world::Options world;
   world.topology = places_of(scenario.topology);
+  world.topology.has_own_sites = has_own_sites(scenario);
   std::map<std::string, const NodePool*> pools;
   for (const NodePool& pool : scenario.topology.pools) pools[pool.name] = &pool;
   for (const Cluster& cluster : scenario.clusters) {

@@ -121,7 +121,8 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.by(member_steps, [](auto& list) { list.push_back({}); });
   fields.by(member_replacements, [](auto& list) { list.push_back({}); });
 
-  auto& [regions, zones, racks, nodes, same_node, same_zone, same_region, other_region, between] = topology;
+  auto& [regions, zones, racks, nodes, same_node, same_zone, same_region, other_region, between, has_own_sites] = topology;
+  fields.each(has_own_sites);
   fields.each(regions[0].name, zones[1].name, zones[1].region, racks[1].name, racks[1].zone, nodes[1].name, nodes[1].zone, nodes[1].rack, nodes[1].pool);
   fields.each(between[0].from, between[0].to);
   for (topology::LinkLaw* law : {&same_node, &same_zone, &same_region, &other_region, &between[0].law}) fields.link(*law);

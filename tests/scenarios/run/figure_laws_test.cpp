@@ -15,6 +15,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/recovery.hpp"
 #include "models/world/simulate.hpp"
+#include "models/world/site.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
@@ -110,6 +111,54 @@ TEST(FigureLaws, AVerdictSaysThatClientsTakeLongerThanItsTarget) {
   EXPECT_THAT(said("[loss.zone.seconds <= 2min]"), HasSubstr("Some clients need 2.6 min"));
   EXPECT_THAT(said("[rto.zone-outage <= 2min]"), HasSubstr("Some clients need 2.6 min"));
   EXPECT_EQ(said("[loss.zone.seconds <= 3min]"), "It meets every requirement.");
+}
+
+TEST(FigureLaws, AVerdictSaysThatTheRequestsMissItsAvailability) {
+  const auto verdict_with = [](const char* requirements, double succeeded) {
+    const Scenario scenario = library("etcd-three-zones", {{"expect", requirements}});
+    const auto exact = [](const char* name, double value) {
+      return analysis::Metric{.name = name, .value = value, .low = value, .high = value, .unit = "1", .method = "", .exact = true};
+    };
+    return with_scope({.requirements = 1}, scenario, scenario.expect, {exact(named::uptime_all, 0.9999), exact(named::requests_succeeded, succeeded)});
+  };
+  EXPECT_THAT(verdict_said(verdict_with("[uptime.all >= 99.95%]", 0.999)), HasSubstr("fewer than 99.95 % of the requests"));
+  EXPECT_EQ(verdict_with("[uptime.all >= 99.95%]", 0.9996).scope.missed_by_requests, 0);
+  EXPECT_EQ(verdict_with("[uptime.all >= 99.95%, requests.succeeded >= 99%]", 0.999).scope.missed_by_requests, 0);
+}
+
+// Sites with these numbers of halls, and one node in each hall.
+Scenario own_sites(const std::string& profile, const std::vector<int>& halls) {
+  std::string regions, zones, distances;
+  int nodes = 0;
+  for (std::size_t site = 0; site < halls.size(); ++site) {
+    regions += fmt::format("{{name: s{}, zones: [{}]}}, ", site, halls[site] == 1 ? "a" : "a, b");
+    zones += fmt::format("s{}/*, ", site);
+    nodes += halls[site];
+    for (std::size_t other = 0; other < site; ++other) distances += fmt::format("{{between: [s{}, s{}], rtt: {{p50: 20ms}}}}, ", other, site);
+  }
+  const std::string text = fmt::format(
+      "apiVersion: nines/v1\nkind: Scenario\nmetadata: {{name: sites}}\ncatalogs: {{faults: on-prem, prices: none}}\n"
+      "topology:\n  regions: [{}]\n  distances: [{}]\n  nodePools: {{main: {{zones: [{}], nodes: {}}}}}\n"
+      "cluster: {{profile: {}, brokers: {}, partitions: 1, replication: {}}}\noperations: {{backup: {{every: 24h}}}}\n",
+      regions, distances, zones, nodes, profile, nodes, nodes);
+  return read_scenario(text, "sites.yaml", embedded_catalogs(), {}).value();
+}
+
+TEST(FigureLaws, LosingTheOnlyHallOfASiteIsLosingTheSite) {
+  for (const char* profile : {"camunda-8.10", "etcd-3.6", "nats-2.14", "rabbitmq-4"})
+    for (const std::vector<int>& halls : {std::vector{1}, {1, 1}, {1, 1, 1}}) {
+      const analysis::Metrics metrics = single_faults_of(own_sites(profile, halls));
+      for (const char* figure : {"seconds", "share"}) {
+        const double of_site = value_in(metrics, fmt::format("loss.region_destroyed.{}", figure));
+        EXPECT_NEAR(value_in(metrics, fmt::format("loss.zone_destroyed.{}", figure)), of_site, 0.01 * of_site) << profile << ' ' << halls.size();
+      }
+    }
+}
+
+TEST(FigureLaws, ASiteWithTwoHallsOutlivesOne) {
+  const failure::Site site = world::site_of(to_world(own_sites("etcd-3.6", {2, 1})));
+  EXPECT_EQ(failure::find_element(site, {"s0/a"}).element.scope, failure::Scope::zone);
+  EXPECT_EQ(failure::find_element(site, {"s1/a"}).element, failure::find_element(site, {"s1"}).element);
 }
 
 // Consul removes dead servers, so it takes three faults to stop four of them. The solver only bounds that.
