@@ -126,7 +126,7 @@ class Choices(Commands):
     def test_an_slo_is_about_requests_and_explain_gives_their_causes(self):
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%"), r"SLO +✗ not met: requests fail \S+ times as often")
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.5%"), "SLO +✓ met")
-        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +roughly from network cuts between regions 9\d %")
+        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +roughly from network cuts between sites 9\d %")
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
