@@ -74,6 +74,11 @@ std::vector<FieldChange> demands_as_changes(const Source& source) {
   };
   if (root.find("cluster") == nullptr) return {};
   std::vector all{change("cluster.load", tree::entry(tree::entry(&root, "cluster"), "load"))};
+  // The retention is part of the need, because it sizes the disks.
+  const char* keeps = product_of(source.scenario().clusters.front()).counts_instances() ? "history" : "footprint";
+  for (const char* key : {"retention", "optimizeRetention", "instancesPerDay", "running"})
+    if (const Node* value = tree::entry(tree::entry(tree::entry(&root, "cluster"), keeps), key))
+      all.push_back(change(fmt::format("cluster.{}.{}", keeps, key).c_str(), value));
   if (source.scenario().prices) all.push_back({std::string(key_prefix) + "costs.currency", source.scenario().costs.currency});
   all.push_back(change("expect", root.find("expect")));
   return all;

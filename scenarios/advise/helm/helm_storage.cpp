@@ -231,6 +231,18 @@ void ask_for_writer(const HelmDesign& design, HelmFile& file) {
         "these values again.");
 }
 
+// camunda-docs of 8.10: multi-region-rdbms.md, multi-region-rdbms-region-loss.md (Recovery objectives), and the configuration of
+// relational databases (LSN replication monitoring).
+void add_async_replication(const HelmDesign& design, const HelmStore& store, HelmFile& file) {
+  const std::string prefix = "CAMUNDA_DATA_SECONDARYSTORAGE_RDBMS_ASYNCREPLICATION_";
+  file.set_variable("orchestration", prefix + "ENABLED", "true", "Without it, a failover of the database loses exported data.");
+  file.ask("Grant the database's user the role PG_MONITOR. Without it, the brokers cannot see what is replicated, and keep their whole log.");
+  if (std::max(store.nodes, design.regions) > 2)
+    file.ask(
+        "After a loss of the database's writer, promote the standby that has replayed the most. The brokers wait for only one standby "
+        "(min-sync-replicas), so the other one can lack history.");
+}
+
 void add_relational_store(const HelmDesign& design, const HelmStore& store, int days, HelmFile& file) {
   const std::string section = "orchestration.data.secondaryStorage";
   ask_for_store(design, store, file);
@@ -243,10 +255,7 @@ void add_relational_store(const HelmDesign& design, const HelmStore& store, int 
   file.set_secret(section + ".rdbms", "rdbms-password");
   file.set_variable("orchestration", "CAMUNDA_DATA_SECONDARYSTORAGE_RDBMS_HISTORY_DEFAULTHISTORYTTL", fmt::format("P{}D", days),
                     "How long history is kept.");
-  // camunda-docs of 8.10, multi-region-rdbms.md
-  if (design.regions > 1)
-    file.set_variable("orchestration", "CAMUNDA_DATA_SECONDARYSTORAGE_RDBMS_ASYNCREPLICATION_ENABLED", "true",
-                      "Without it, a failover of the database loses exported data.");
+  if (design.regions > 1) add_async_replication(design, store, file);
   if (design.component("optimize") == nullptr) return;
   if (const std::optional<Store>& sized = design.reports) {
     const Resources request{std::min(1.0, sized->vcpus), std::int64_t{sized->memory_gib} << 30};
