@@ -18,6 +18,7 @@
 #include "scenarios/explain/explain_structure.hpp"
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/explain/remedy.hpp"
+#include "scenarios/explain/repair/search.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/people.hpp"
@@ -111,6 +112,14 @@ analysis::Sheet remedy_sheet(const Improvement& remedy) {
   return sheet;
 }
 
+analysis::Sheet repair_sheet(const Improvement& change) {
+  analysis::Sheet sheet = remedy_sheet(change);
+  sheet.key = "repair";
+  sheet.title = "To make the design work: " + change.what;
+  sheet.method = "in each of up to five rounds, the cheapest change that removes the most objections";
+  return sheet;
+}
+
 Explained with_outcome(analysis::Book book, const Variants& variants) {
   Outcome outcome = variants.outcome();
   outcome.add(variants.base().stop(), variants.base().broken());
@@ -118,7 +127,8 @@ Explained with_outcome(analysis::Book book, const Variants& variants) {
   return {.book = std::move(book), .stop = outcome.stop, .broken = std::move(outcome.broken), .under_way = {}};
 }
 
-Explained explanation(Variants& variants, const Improve& improve, const Protect& protect, const Catalogs* catalogs = nullptr) {
+Explained explanation(Variants& variants, const Improve& improve, const Protect& protect, const Catalogs* catalogs = nullptr,
+                      const std::optional<repair::Repair>& mended = {}) {
   const Evaluation& evaluation = variants.base();
   const Scenario& scenario = evaluation.scenario();
   const world::Options& world = evaluation.world();
@@ -157,9 +167,10 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
   // After a stop, an empty list does not mean that nothing helps.
   while (!improvements.empty() && improvements.back().empty() && (evaluation.stop() != Stop::budget || !variants.outcome().is_whole()))
     improvements.pop_back();
-  const std::optional<Improvement> remedy = catalogs != nullptr && !is_unstable ? remedy_of(variants, *catalogs) : std::nullopt;
+  const std::optional<Improvement> remedy = catalogs != nullptr && !is_unstable && !mended ? remedy_of(variants, *catalogs) : std::nullopt;
   if (remedy) book.sheets.push_back(remedy_sheet(*remedy));
-  book.answer = explained(evaluation, improvements, protections, remedy);
+  if (mended) book.sheets.push_back(repair_sheet(mended->change));
+  book.answer = explained(evaluation, improvements, protections, remedy, mended);
   return with_outcome(std::move(book), variants);
 }
 
@@ -174,14 +185,11 @@ Evaluation evaluated(Question question) {
 }  // namespace
 
 Explained explain(const Source& source, const Evaluation& evaluation, const Request& request) {
-  Variants variants(evaluation, request, [&](const std::vector<Setting>& settings) -> Result<Scenario> {
-    const auto changed = source.with(settings);
-    if (!changed) return fail(changed.error().errors);
-    return changed->scenario();
-  });
+  Variants variants(evaluation, request, source);
+  const std::optional<repair::Repair> mended = repair::repair_of(source, variants, request);
   return explanation(
       variants, [&](std::size_t cluster) { return improvements_of(variants, cluster, source.catalogs()); },
-      [&](std::size_t cluster) { return protection_of(variants, cluster); }, &source.catalogs());
+      [&](std::size_t cluster) { return protection_of(variants, cluster); }, &source.catalogs(), mended);
 }
 
 Explained against_reference(const Evaluation& evaluation, const Request& request) {

@@ -166,10 +166,19 @@ analysis::AnswerLine no_remedy_line(const RequestLosses& losses, const DowntimeS
   return {"Remedy", "none known for " + analysis::faults_called(main->first) + ", the main cause of failed requests"};
 }
 
-void add_misses(const analysis::Report& report, const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
+void add_misses(const analysis::Report& report, analysis::ShortAnswer& answer) {
   const analysis::DesignVerdict verdict = analysis::verdict_of(report.expectations, {});
   if (verdict.kind != analysis::DesignVerdict::Kind::missed) return;
   for (const analysis::Expectation& line : verdict.missed) answer.alarms.push_back(analysis::miss_said(line));
+}
+
+void add_repair(const repair::Repair& mended, const std::string& currency, analysis::ShortAnswer& answer) {
+  answer.lines.push_back({"Repair", mended.change.what + price_said(mended.change, currency) +
+                                        (mended.still_misses ? "; then the design works, but still misses a requirement" : "; then the design works")});
+  add_settings(mended.change.settings, answer.lines);
+}
+
+void add_remedy(const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
   answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(*remedy, currency) + "; then no requirement is missed"
                                            : "none of the changes that were tried is enough; 'nines advise' searches other designs"});
   if (remedy) add_settings(remedy->settings, answer.lines);
@@ -187,7 +196,8 @@ analysis::Metrics shares_of(const analysis::Metrics& metrics, const std::string&
 }
 
 analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<std::vector<Improvement>>& improvements,
-                                const std::vector<std::optional<Protection>>& protections, const std::optional<Improvement>& remedy) {
+                                const std::vector<std::optional<Protection>>& protections, const std::optional<Improvement>& remedy,
+                                const std::optional<repair::Repair>& mended) {
   const Scenario& scenario = evaluation.scenario();
   const analysis::Report& report = evaluation.report();
   analysis::ShortAnswer answer;
@@ -195,7 +205,11 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
   const std::size_t clusters = scenario.clusters.size();
   const std::string currency = !scenario.prices ? "" : scenario.costs.currency.empty() ? scenario.prices->currency : scenario.costs.currency;
   answer.alarms = left_out_said(analysis::verdict_of(report).scope.left_out);
-  add_misses(report, remedy, currency, answer);
+  add_misses(report, answer);
+  if (mended)
+    add_repair(*mended, currency, answer);
+  else if (analysis::verdict_of(report.expectations, {}).kind == analysis::DesignVerdict::Kind::missed)
+    add_remedy(remedy, currency, answer);
   answer.alarms.insert(answer.alarms.end(), report.alarms.begin(), report.alarms.end());
   for (std::size_t c = 0; c < clusters; ++c) {
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};

@@ -17,6 +17,7 @@
 #include "models/world/recovery_times.hpp"
 #include "scenarios/explain/explain_disks.hpp"
 #include "scenarios/explain/proposals.hpp"
+#include "scenarios/explain/trials.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/progress.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -68,27 +69,28 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   const TimedStep step(base.scenario(), "trying changes");
   for (std::size_t tried = 0; Improvement & one : proposals) {
     note_step_count(++tried, proposals.size());
-    const auto variant = variants.with(one.settings, cluster);
-    if (!variant || loses_its_load(base, *variant, cluster)) continue;
+    const std::optional<Trial> trial = try_change(variants, cluster, one);
+    if (!trial || trial->loses_load()) continue;
+    const Evaluation& variant = trial->design;
     // The bound spares most evaluations. It leaves out what only a simulation shows, so there a significant saving counts too.
-    const double gained = std::max(bound - calculated_failures(*variant, cluster), without_quorum - variant->quorum_bound(cluster));
+    const double gained = std::max(bound - calculated_failures(variant, cluster), without_quorum - variant.quorum_bound(cluster));
     // A protection changes no election, so the bound shows all that it gains if both designs are solved.
-    const auto are_solved = [&] { return base.method() == Request::Method::exact && variant->method() == Request::Method::exact; };
+    const auto are_solved = [&] { return base.method() == Request::Method::exact && variant.method() == Request::Method::exact; };
     const bool may_help = gained * minutes_a_year >= least / 2 || is_about_programs(one) || (one.is_protection && !are_solved()) ||
                           (one.kind == Improvement::Kind::timer && elections >= 2 * least);
     if (!may_help && base.method() != Request::Method::simulate) continue;
-    if (breaks_a_requirement(base, *variant)) continue;
+    if (trial->breaks_requirement()) continue;
     // Only many events make a saving significant, so a part of the years shows it.
-    if (!may_help && variants.early_saving(*variant, cluster, judged_by).value_or(least) < least / 2) continue;
-    const auto saved = variants.saving(*variant, cluster, judged_by);
+    if (!may_help && variants.early_saving(variant, cluster, judged_by).value_or(least) < least / 2) continue;
+    const auto saved = variants.saving(variant, cluster, judged_by);
     if (!saved || saved->minutes < least_gain * failed_minutes || (!may_help && !saved->is_significant)) continue;
-    if (failover_loses_writes(*variant, cluster) && !failover_loses_writes(base, cluster)) one.what += " (a failover can then lose the last writes)";
+    if (failover_loses_writes(variant, cluster) && !failover_loses_writes(base, cluster)) one.what += " (a failover can then lose the last writes)";
     one.failed_share = saved->minutes / failed_minutes;
-    one.minutes_a_year = variants.saving(*variant, cluster).value_or(Variants::Saving{}).minutes;
+    one.minutes_a_year = variants.saving(variant, cluster).value_or(Variants::Saving{}).minutes;
     one.saves_downtime = one.minutes_a_year >= least;
     if (!one.saves_downtime && saved->minutes < least) continue;
-    if (one.saves_downtime) one.ranking = variants.ranking(*variant, cluster);
-    one.per_month = variants.extra_price(*variant);
+    if (one.saves_downtime) one.ranking = variants.ranking(variant, cluster);
+    one.per_month = trial->extra_price();
     good.push_back(std::move(one));
   }
   // The price of a timer is a risk, and that of staff is not known, so they rank last. At the same price, the larger gain comes first.

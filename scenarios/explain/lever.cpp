@@ -16,24 +16,24 @@
 #include "models/world/site.hpp"
 #include "scenarios/explain/downtime_split.hpp"
 #include "scenarios/explain/proposals.hpp"
+#include "scenarios/explain/trials.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
+#include "scenarios/run/figures/impact_metrics.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/request_losses.hpp"
-#include "scenarios/run/figures/impact_metrics.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-struct Lever {
-  std::string what;
-  Evaluation design;
-  std::vector<Setting> settings;
-  bool needs_people = false;  // Its price is on no bill.
-  double saved = 0;           // Of the charged time, as a share of the whole time.
-  double price = 0;           // Of a year.
-  double fewer = 0;           // The share of all requests that no longer fail.
-  bool is_checked = false;    // `fewer` needs no whole evaluation, or has had it.
+struct Lever : Trial {
+  explicit Lever(Trial trial) : Trial(std::move(trial)) {}
+  bool needs_people() const { return change.kind == Improvement::Kind::staff; }  // Its price is on no bill.
+
+  double saved = 0;         // Of the charged time, as a share of the whole time.
+  double price = 0;         // Of a year.
+  double fewer = 0;         // The share of all requests that no longer fail.
+  bool is_checked = false;  // `fewer` needs no whole evaluation, or has had it.
 };
 
 // The design if the team halves the failure mode that it causes or ends, and that costs the most downtime.
@@ -49,7 +49,9 @@ std::optional<Lever> better_practice(const Variants& variants, std::size_t clust
         {mode.rollout ? "operations.upgrades.restart" : "faults." + mode.name + ".duration", analysis::fixed(mode.duration.sample_mean_s(), 3) + 's'});
   }
   const std::string verb = split->practice->is_planned ? "finish " : "detect and repair ";
-  return Lever{verb + analysis::faults_called(split->practice->mode) + " in half the time", variants.of(std::move(changed)), settings, true};
+  const Improvement change{
+      .what = verb + analysis::faults_called(split->practice->mode) + " in half the time", .settings = settings, .kind = Improvement::Kind::staff};
+  return Lever({variants, cluster, change, variants.of(std::move(changed))});
 }
 
 std::vector<Lever> possible_levers(const Variants& variants, std::size_t cluster, const analysis::ClusterFigures& figures, const Catalogs& catalogs) {
@@ -57,29 +59,20 @@ std::vector<Lever> possible_levers(const Variants& variants, std::size_t cluster
   std::vector<Improvement> proposals = proposals_for(base.scenario(), base.world(), cluster, catalogs);
   if (const std::optional<Protection> protection = protection_of(variants, cluster))
     proposals.push_back({.what = protection->what, .settings = protection->settings});
+  std::erase_if(proposals, [](const Improvement& one) { return one.kind == Improvement::Kind::timer; });
   std::vector<Lever> levers;
-  for (const Improvement& one : proposals)
-    if (const auto variant = one.kind == Improvement::Kind::timer ? std::nullopt : variants.with(one.settings, cluster))
-      levers.push_back({one.what, *variant, one.settings, one.kind == Improvement::Kind::staff});
+  for (Trial& trial : try_changes(variants, cluster, proposals)) levers.emplace_back(std::move(trial));
   if (std::optional<Lever> practice = better_practice(variants, cluster, figures)) levers.push_back(std::move(*practice));
   return levers;
 }
 
 std::string lever_said(const Lever& lever, const Scenario& scenario) {
   const std::string& currency = scenario.costs.currency;
-  std::string words = lever.what + "; that avoids about " + analysis::time_said(lever.saved * seconds(year)) + " of failed requests a year";
+  std::string words = lever.change.what + "; that avoids about " + analysis::time_said(lever.saved * seconds(year)) + " of failed requests a year";
   if (const std::optional<double> hourly = hourly_cost_of(scenario); hourly && scenario.prices)
     words += ", worth " + analysis::rough_money_said(*hourly * hours_in_a_year * lever.saved, currency);
   if (lever.price >= 1) return words + ", and costs " + analysis::money_said(lever.price, currency) + " a year";
-  return words + (lever.needs_people ? "; the people's work is not priced" : scenario.prices ? ", and adds nothing to the bill" : "");
-}
-
-Variants variants_of(const Source& source) {
-  const auto reread = [&](const std::vector<Setting>& settings) -> Result<Scenario> {
-    const Source::Loaded changed = source.with(settings);
-    return changed ? Result<Scenario>(changed->scenario()) : fail(changed.error().errors);
-  };
-  return {Evaluator().evaluate(source), {}, reread};
+  return words + (lever.needs_people() ? "; the people's work is not priced" : scenario.prices ? ", and adds nothing to the bill" : "");
 }
 
 // Such a program may fail with the brokers' machine, and then still stop the requests that more replicas seem to save.
@@ -109,7 +102,7 @@ double failures_by(const std::string& name, const Evaluation& design, std::size_
 // The change that avoids the most of the share `failed` of all requests, which the mode fails.
 std::string remedy_for(const std::string& mode, double failed, const Source& source, std::size_t cluster, const analysis::ClusterFigures& figures) {
   constexpr double notable = 0.2;
-  const Variants variants = variants_of(source);
+  const Variants variants(Evaluator().evaluate(source), {}, source);
   const Evaluation& base = variants.base();
   const double before = failures_by(mode, base, cluster);
   std::vector<Lever> levers = possible_levers(variants, cluster, figures, source.catalogs());
@@ -117,9 +110,9 @@ std::string remedy_for(const std::string& mode, double failed, const Source& sou
   std::ranges::stable_sort(levers, std::greater(), &Lever::saved);
   const auto best = std::ranges::find_if(levers, [&](const Lever& lever) {
     const bool helps = lever.saved > notable * failed && calculated_failures(lever.design, cluster) < calculated_failures(base, cluster);
-    return helps && !loses_its_load(base, lever.design, cluster) && !breaks_a_requirement(base, lever.design);
+    return helps && !lever.does_harm();
   });
-  return best == levers.end() ? "none known for this design" : best->what;
+  return best == levers.end() ? "none known for this design" : best->change.what;
 }
 
 }  // namespace
@@ -149,7 +142,7 @@ std::string main_cause_said(const Source& source, const Evaluation& evaluation, 
 }
 
 LargestLever largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics) {
-  const Variants variants = variants_of(source);
+  const Variants variants(Evaluator().evaluate(source), {}, source);
   const Evaluation& base = variants.base();
   const analysis::ClusterFigures figures{&metrics, metric_prefix(base.world(), cluster)};
   const double failed = 1 - figures.value(analysis::named::requests_succeeded).value_or(1);
@@ -161,11 +154,11 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
     lever.saved = before - charged_time_of(lever.design.scenario(), cluster).of(std::max(0.0, all - fewer));
   };
   std::vector<Lever> levers = possible_levers(variants, cluster, figures, source.catalogs());
-  std::erase_if(levers, [&](const Lever& lever) { return base.price() && !variants.extra_price(lever.design); });  // Its price is not known.
+  std::erase_if(levers, [](const Lever& lever) { return lever.lacks_price(); });
   for (Lever& lever : levers) {
     credit(lever, calculated - calculated_failures(lever.design, cluster));
-    lever.price = 12 * variants.extra_price(lever.design).value_or(0);
-    lever.is_checked = lever.needs_people || !requests_need_programs(base, cluster);
+    lever.price = 12 * lever.extra_price().value_or(0);
+    lever.is_checked = lever.needs_people() || !requests_need_programs(base, cluster);
   }
   const std::optional<double> hourly = hourly_cost_of(base.scenario());
   const auto best = [&] {
@@ -173,7 +166,7 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
     return std::ranges::find_if(levers, [&](const Lever& lever) {
       constexpr double notable = 0.05;
       const bool pays = !hourly || *hourly * hours_in_a_year * lever.saved >= lever.price;
-      return lever.saved > notable * before && pays && !loses_its_load(base, lever.design, cluster) && !breaks_a_requirement(base, lever.design);
+      return lever.saved > notable * before && pays && !lever.does_harm();
     });
   };
   auto largest = best();
@@ -183,8 +176,8 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
   }
   if (largest == levers.end()) return {};
   std::string changes;
-  for (const Setting& setting : largest->settings) changes += setting.path + '=' + setting.value + '\n';
-  return {largest->what, lever_said(*largest, base.scenario()), changes, largest->fewer};
+  for (const Setting& setting : largest->change.settings) changes += setting.path + '=' + setting.value + '\n';
+  return {largest->change.what, lever_said(*largest, base.scenario()), changes, largest->fewer};
 }
 
 }  // namespace nines::scenarios

@@ -14,8 +14,8 @@
 #include "analysis/report/words.hpp"
 #include "models/world/full_disks.hpp"
 #include "scenarios/explain/proposals.hpp"
+#include "scenarios/explain/trials.hpp"
 #include "scenarios/run/figures/parts.hpp"
-#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
@@ -113,12 +113,6 @@ Steps steps_for(const Evaluation& base, const analysis::DesignVerdict& verdict, 
   return combined_steps(steps, coverage_steps(scenario));
 }
 
-struct TriedStep {
-  Improvement step;
-  Evaluation variant;
-  double failures = 0;
-};
-
 // Whether the lines that the base fails pass, and the others do not fail.
 bool is_cured(const Evaluation& variant, const std::vector<Expectation>& lines, const analysis::DesignVerdict& verdict) {
   return std::all_of(lines.begin(), lines.end(), [&](const Expectation& line) {
@@ -137,19 +131,17 @@ std::optional<Improvement> remedy_of(const Variants& variants, const Catalogs& c
   std::vector<Expectation> calculated, solved;
   std::partition_copy(base.scenario().expect.begin(), base.scenario().expect.end(), std::back_inserter(calculated), std::back_inserter(solved), is_calculated);
 
-  std::vector<TriedStep> open;
+  std::vector<std::pair<Trial, double>> open;  // Each with a lower bound of its downtime.
   for (std::size_t cluster = 0; cluster < base.scenario().clusters.size(); ++cluster)
     for (Improvement& step : steps_for(base, verdict, cluster, catalogs)) {
-      auto variant = variants.with(step.settings, cluster);
-      if (!variant || variant->scenario().warnings.size() > base.scenario().warnings.size()) continue;
-      if (variant->capacity(cluster) < demand_of(variant->scenario().clusters[cluster]) || !is_cured(*variant, calculated, verdict)) continue;
-      step.per_month = variants.extra_price(*variant);
-      if (base.price() && !step.per_month) continue;  // The region does not offer it.
-      const double failures = variant->quorum_bound(cluster) + analysis::full_disk_shares(variant->world(), cluster).some.value;
-      open.push_back({std::move(step), std::move(*variant), failures});
+      std::optional<Trial> trial = try_change(variants, cluster, std::move(step));
+      if (!trial || trial->adds_warning() || trial->misses_load() || !is_cured(trial->design, calculated, verdict) || trial->lacks_price()) continue;
+      trial->change.per_month = trial->extra_price();
+      const double failures = trial->design.quorum_bound(cluster) + analysis::full_disk_shares(trial->design.world(), cluster).some.value;
+      open.emplace_back(std::move(*trial), failures);
     }
-  const auto rank = [](const TriedStep& one) { return std::pair(one.step.per_month.value_or(0), one.step.settings.size()); };
-  std::stable_sort(open.begin(), open.end(), [&](const TriedStep& a, const TriedStep& b) { return rank(a) < rank(b); });
+  std::ranges::stable_sort(open, {},
+                           [](const auto& one) { return std::pair(one.first.change.per_month.value_or(0), one.first.change.settings.size()); });
 
   // Solving takes time, so it is spent only on steps whose bound leaves the availability possible.
   double allowed = 1;
@@ -157,10 +149,10 @@ std::optional<Improvement> remedy_of(const Variants& variants, const Catalogs& c
     if (name_of(line).own() == analysis::named::uptime_all && line.value < 1) allowed = std::min(allowed, 1 - line.value);
   constexpr int most_solved = 8;
   int tried = 0;
-  for (const TriedStep& one : open) {
-    if (one.failures > allowed) continue;
+  for (const auto& [trial, failures] : open) {
+    if (failures > allowed) continue;
     if (++tried > most_solved) break;
-    if (is_cured(one.variant, solved, verdict) && one.variant.stop() == Stop::budget) return one.step;
+    if (is_cured(trial.design, solved, verdict) && trial.design.stop() == Stop::budget) return trial.change;
   }
   return std::nullopt;
 }

@@ -10,7 +10,6 @@
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
-#include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/support.hpp"
 #include "scenarios/run/uncertain_design.hpp"
 
@@ -22,6 +21,12 @@ Variants::Variants(Evaluation base, Request request, Reread reread)
   request_.also = {};
   request_.earlier = {};
 }
+
+Variants::Variants(Evaluation base, Request request, const Source& source)
+    : Variants(std::move(base), std::move(request), [source](const std::vector<Setting>& settings) -> Result<Scenario> {
+        const Source::Loaded changed = source.with(settings);
+        return changed ? Result<Scenario>(changed->scenario()) : fail(changed.error().errors);
+      }) {}
 
 std::optional<Evaluation> Variants::with(const std::vector<Setting>& settings, std::size_t cluster) const {
   if (!reread_ || base_.stop() == Stop::interrupted || outcome_.stop == Stop::interrupted) return std::nullopt;
@@ -92,19 +97,6 @@ std::optional<double> Variants::extra_price(const Evaluation& variant) const {
   if (variant.costs().missing().size() > base_.costs().missing().size()) return std::nullopt;  // A part without a price would look free.
   const auto now = base_.price(), then = variant.price();
   return now && then ? std::optional(*then - *now) : std::nullopt;
-}
-
-bool loses_its_load(const Evaluation& base, const Evaluation& variant, std::size_t cluster) {
-  const auto carries = [&](const Evaluation& design) { return design.capacity(cluster) >= demand_of(design.scenario().clusters[cluster]); };
-  return carries(base) && !carries(variant);
-}
-
-bool breaks_a_requirement(const Evaluation& base, const Evaluation& variant) {
-  const std::vector<Expectation>& lines = base.scenario().expect;
-  return std::any_of(lines.begin(), lines.end(), [&](const Expectation& line) {
-    const auto passes = [&](const Evaluation& design) { return design.check({line}).front().verdict == analysis::Verdict::passed; };
-    return is_calculated(line) && passes(base) && !passes(variant);
-  });
 }
 
 double calculated_failures(const Evaluation& design, std::size_t cluster) {

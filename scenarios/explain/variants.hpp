@@ -20,6 +20,7 @@ class Variants {
  public:
   // The deadline of the request applies to all variants together. Without `reread`, with() finds no variant.
   Variants(Evaluation base, Request request, Reread reread = {});
+  Variants(Evaluation base, Request request, const Source& source);  // `base` is the evaluation of `source`.
 
   const Evaluation& base() const { return base_; }
   // Absent if the settings make the scenario invalid, or lead to a design that cannot work or that the product's release does not support.
@@ -55,9 +56,6 @@ class Variants {
   std::map<std::string, Evaluation> by_world_;  // Several proposals can lead to the same world.
 };
 
-bool loses_its_load(const Evaluation& base, const Evaluation& variant, std::size_t cluster);
-// Whether the variant misses a line of `expect:` that the base meets. Lines on availability need no test, because an improvement raises it.
-bool breaks_a_requirement(const Evaluation& base, const Evaluation& variant);
 // The share of the commands that fail without a quorum, on their way, or with full disks. It needs no sampled elections.
 double calculated_failures(const Evaluation& design, std::size_t cluster);
 

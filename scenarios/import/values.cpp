@@ -155,12 +155,6 @@ std::string shown_name(std::string_view text, std::size_t longest) {
   return harmless(text, std::min({longest, assignment, key, text.find("://")}));
 }
 
-std::string lowered(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return out;
-}
-
 std::string basename_of(std::string_view path) {
   const std::size_t slash = path.find_last_of('/');
   return harmless(slash == std::string_view::npos ? path : path.substr(slash + 1), 80);

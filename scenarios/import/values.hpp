@@ -12,6 +12,7 @@
 
 #include "scenarios/import/detail/how.hpp"
 #include "scenarios/catalog/reader/chart.hpp"
+#include "scenarios/text/letters.hpp"
 #include "scenarios/text/node.hpp"
 #include "scenarios/schema/scenario.hpp"
 #include "sim/base/result.hpp"
@@ -56,7 +57,6 @@ std::string harmless(std::string_view text, std::size_t longest = 60);
 std::string first_word(std::string_view text, std::size_t longest = 60);
 // The same for the name of an image, a file or a resource. It ends where the value of a joined setting or the credentials of a URL would begin.
 std::string shown_name(std::string_view text, std::size_t longest = 60);
-std::string lowered(std::string_view text);  // Only ASCII letters change.
 std::string basename_of(std::string_view path);
 std::string origin_of(const Node& node, const std::string& name);  // "values.yaml:12 NAME"
 

@@ -112,13 +112,6 @@ Result<OpenDesign> open_design(const std::string& text, const Source& start) {
   return OpenDesign{std::move(*source)};
 }
 
-Node tree_of(const Source& source) {
-  Node root = parse_yaml(source.inputs().scenario.text, design_file).value_or(Node{});
-  Context ignored;
-  apply_changes(root, parsed_settings(source.settings(), ignored), &source.catalogs(), ignored);
-  return root;
-}
-
 std::vector<std::string> files_named_by(const Source& source) {
   std::vector<std::string> paths;
   for (const SourceFile& file : source.inputs().catalogs) paths.push_back(file.name);

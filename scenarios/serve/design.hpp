@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/explain/repair/scenario_keys.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/text/node.hpp"
 #include "sim/base/result.hpp"
@@ -30,7 +31,7 @@ struct OpenDesign {
 Result<OpenDesign> open_design(const std::string& text, const Source& start);
 Result<OpenDesign> imported_design(const std::vector<SourceFile>& files, const Source& start);  // Later files override earlier ones.
 
-Node tree_of(const Source& source);  // With its short keys expanded and its settings applied.
+using repair::tree_of;
 
 // The files that must lie next to the saved scenario.
 std::vector<std::string> files_named_by(const Source& source);

@@ -14,9 +14,9 @@
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/explain/remedy.hpp"
+#include "scenarios/explain/repair/search.hpp"
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/translate/translate.hpp"
-#include "scenarios/serve/controls/repair.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 
 namespace nines::scenarios::serve {
@@ -81,43 +81,17 @@ int brokers_in_use(const world::Options& world) {
   return static_cast<int>(brokers.size());
 }
 
-Variants variants_for(const Source& source, const Request& request) {
-  const auto reread = [source](const std::vector<Setting>& settings) -> Result<Scenario> {
-    const auto changed = source.with(settings);
-    if (!changed) return fail(changed.error().errors);
-    return changed->scenario();
-  };
-  return {Evaluator().evaluate(source, request), request, reread};
-}
-
-// Removes what the design cannot work with. If requirements are then still missed, their remedy is added.
-std::optional<NextStep> repair_step(const Source& source, const Variants& variants, const Request& request) {
-  std::optional<Improvement> repair = repair_of(source, variants.base().report());
-  if (!repair) return std::nullopt;
-  const Variants repaired = variants_for(source.with(repair->settings).value(), request);
-  const analysis::DesignVerdict verdict = analysis::verdict_of(repaired.base().report());
-  if (!verdict.obstacles.empty()) return std::nullopt;
-  repair->per_month = variants.extra_price(repaired.base());
-  const std::optional<Improvement> remedy = remedy_of(repaired, source.catalogs());
-  if (remedy) {
-    repair->what += ", and " + remedy->what;
-    repair->kind = remedy->kind;
-    repair->settings.insert(repair->settings.end(), remedy->settings.begin(), remedy->settings.end());
-    if (repair->per_month) *repair->per_month += remedy->per_month.value_or(0);
-  }
-  return next_step(*repair, verdict.is_ruled_out() && !remedy ? "works, but still misses a requirement" : "removes the ✗", source.scenario());
-}
-
 }  // namespace
 
 Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
   const Scenario& scenario = source.scenario();
-  Variants variants = variants_for(source, request);
+  Variants variants(Evaluator().evaluate(source, request), request, source);
   const Evaluation& evaluation = variants.base();
   const analysis::Report& report = evaluation.report();
   NextSteps found;
   if (!analysis::verdict_of(report).obstacles.empty()) {  // The figures leave obstacles out, so other gains would mean little.
-    if (std::optional<NextStep> step = repair_step(source, variants, request)) found.steps.push_back(std::move(*step));
+    if (const auto mended = repair::repair_of(source, variants, request))
+      found.steps.push_back(next_step(mended->change, mended->still_misses ? "works, but still misses a requirement" : "removes the ✗", scenario));
     found.lacks_remedy = found.steps.empty();
     return found;
   }

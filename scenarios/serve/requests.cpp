@@ -15,6 +15,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/explain/repair/deciding.hpp"
 #include "scenarios/import/values.hpp"
 #include "scenarios/report/answer_parts.hpp"
 #include "scenarios/run/earlier_work.hpp"
@@ -23,7 +24,6 @@
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/serve/candidates.hpp"
 #include "scenarios/serve/cells.hpp"
-#include "scenarios/serve/controls/deciding.hpp"
 #include "scenarios/serve/controls/keys.hpp"
 #include "scenarios/serve/demands.hpp"
 #include "scenarios/serve/examples.hpp"
@@ -70,12 +70,16 @@ Json term_json(const ExplainedTerm& one) { return {{"name", one.name}, {"meaning
 
 // The page shows each list as a group of fields.
 Json controls_json(const Source& source, const analysis::Report& report) {
-  const Assumptions assumed = assumptions_with_keys(report, source.scenario());
-  const std::vector<std::string> deciding = deciding_keys(report, source.scenario()), usual = usual_keys(source.scenario());
+  const repair::Assumptions assumed = repair::assumptions_with_keys(report, source.scenario());
+  const std::vector<std::string> deciding = repair::deciding_keys(report, source.scenario()), usual = repair::usual_keys(source.scenario());
   std::vector<std::string> all = assumed.keys;
   all.insert(all.end(), deciding.begin(), deciding.end());
   all.insert(all.end(), usual.begin(), usual.end());
-  return {{"deciding", deciding}, {"assumed", assumed.keys}, {"assumptions", assumed.words}, {"usual", usual}, {"keys", list_of(key_controls(source, all), control_json)}};
+  return {{"deciding", deciding},
+          {"assumed", assumed.keys},
+          {"assumptions", assumed.words},
+          {"usual", usual},
+          {"keys", list_of(controls_for(repair::keys_at(source, all)), control_json)}};
 }
 
 Json required_json(const analysis::Report& report) {
@@ -115,7 +119,8 @@ std::vector<NamePart> name_parts(const std::vector<FieldValue>& values, const st
   for (const auto& [field, value] : changes) {
     if (field == settings_field) parts.push_back({value, settings_said(value)});
     if (field.starts_with(key_prefix))
-      parts.push_back({field, lowered(key_label(field.substr(key_prefix.size()))) + ' ' + (value.empty() || value.find_first_of("{[") == 0 ? "changed" : value)});
+      parts.push_back({field, lowered(repair::key_label(field.substr(key_prefix.size()))) + ' ' +
+                                  (value.empty() || value.find_first_of("{[") == 0 ? "changed" : value)});
     const auto part = std::ranges::find(parts, field == settings_field ? value : field, &NamePart::field);
     if (part != parts.end() && !part->words.empty()) changed += (changed.empty() ? "" : ", ") + part->words;
   }
@@ -224,7 +229,7 @@ class Exchange {
   Result<Json> keys() {
     const auto opened = open_design(text_at("text"), site_.start);
     if (!opened) return fail(opened.error());
-    std::vector<KeyControl> found = searched_keys(opened->source, text_at("query"));
+    std::vector<KeyControl> found = controls_for(repair::searched_keys(opened->source, text_at("query")));
     const std::size_t count = found.size();
     found.resize(std::min(count, most_found_keys));
     return Json{{"keys", list_of(found, control_json)}, {"count", count}};

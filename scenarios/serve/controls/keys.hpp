@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/explain/repair/scenario_keys.hpp"
 #include "scenarios/serve/fields.hpp"
 #include "scenarios/text/node.hpp"
 
@@ -18,12 +19,8 @@ struct KeyControl {
   FieldValue value;  // Empty if the scenario does not write the key.
 };
 
-// Leaves out paths that are no keys, such as the names of the design's own fields.
-std::vector<KeyControl> key_controls(const Source& source, const std::vector<std::string>& paths);
-// The keys whose path, label or help has all words of the query. The best ones come first.
-std::vector<KeyControl> searched_keys(const Source& source, const std::string& query);
+std::vector<KeyControl> controls_for(const std::vector<repair::ScenarioKey>& keys);
 
-std::string key_label(const std::string& path);  // "Disk size (brokers)"
 void erase_key(Node& node, std::string_view path);
 
 }  // namespace nines::scenarios::serve

@@ -2,9 +2,11 @@
 import json
 import os
 import random
+import subprocess
+import tempfile
 import unittest
 
-from served import Server
+from served import NINES, Server
 
 CAMUNDA, KAFKA, ETCD, NATS = (name + "-three-zones" for name in ("camunda", "kafka", "etcd", "nats"))
 DISK = "key:topology.nodePools.brokers.disk"
@@ -56,6 +58,23 @@ class Controls(unittest.TestCase):
 
     def design(self, library, *pairs):
         return self.server.ask("design", library=library, changes=changes(*pairs))
+
+    def test_explain_proposes_the_same_repair_as_the_workbench(self):
+        draw, compared = random.Random(2), 0
+        wanted = 20 if os.environ.get("NINES_WHOLE_SAMPLES") else 4
+        for library, field, values in 3 * draw.sample(SPOILERS, len(SPOILERS)):
+            design = self.design(library, draw.choice(HARMLESS), (field, draw.choice(values)))
+            if verdict_of(design) != "cannot_work" or compared == wanted:
+                continue
+            steps = self.server.ask("explain", text=design["text"])["steps"]
+            with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+                file.write(design["text"])
+                file.flush()
+                done = subprocess.run([NINES, "explain", file.name, "--format", "json"], capture_output=True, text=True, check=True)
+            rows = json.loads(done.stdout).get("repair", {"rows": []})["rows"]
+            self.assertEqual([f"{row['path']}={row['value']}" for row in rows], steps[0]["change"]["value"].split("\n") if steps else [], field)
+            compared += bool(steps)
+        self.assertEqual(compared, wanted)
 
     def test_a_drawn_cross_has_the_field_that_caused_it_and_the_first_change_removes_it(self):
         draw, repaired = random.Random(1), 0

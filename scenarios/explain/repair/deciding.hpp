@@ -8,7 +8,7 @@
 #include "analysis/report/report.hpp"
 #include "scenarios/schema/scenario.hpp"
 
-namespace nines::scenarios::serve {
+namespace nines::scenarios::repair {
 
 struct DecidingKeys {
   std::vector<std::string> remedies{};  // nines may propose other values.
@@ -26,4 +26,4 @@ Assumptions assumptions_with_keys(const analysis::Report& report, const Scenario
 
 std::vector<std::string> usual_keys(const Scenario& scenario);  // Offered before any search.
 
-}  // namespace nines::scenarios::serve
+}  // namespace nines::scenarios::repair

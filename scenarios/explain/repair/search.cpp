@@ -1,28 +1,31 @@
-#include "scenarios/serve/controls/repair.hpp"
+#include "scenarios/explain/repair/search.hpp"
 
 #include <algorithm>
 #include <cmath>
+#include <cstring>
 #include <set>
 #include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
-#include "scenarios/import/values.hpp"
+#include "scenarios/explain/remedy.hpp"
+#include "scenarios/explain/repair/deciding.hpp"
+#include "scenarios/explain/repair/scenario_keys.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/support.hpp"
 #include "scenarios/schema/product_rules.hpp"
-#include "scenarios/serve/controls/deciding.hpp"
-#include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/text/letters.hpp"
 #include "scenarios/text/quantity.hpp"
 
-namespace nines::scenarios::serve {
+namespace nines::scenarios::repair {
 namespace {
 
-using Trial = std::vector<Setting>;
+using Settings = std::vector<Setting>;
 
 // Multiples and fractions of an amount such as "128Gi", the nearest first.
 std::vector<std::string> other_amounts(const std::string& written) {
@@ -44,13 +47,13 @@ std::vector<std::string> other_amounts(const std::string& written) {
 }
 
 // More brokers help only with partitions for them. Whole multiples keep the zones even.
-void add_larger_clusters(const Cluster& cluster, std::vector<Trial>& all) {
+void add_larger_clusters(const Cluster& cluster, std::vector<Settings>& all) {
   if (product_of(cluster).is_one_group) return;
   all.push_back({{"brokers", std::to_string(cluster.brokers + 1)}});
   for (const int times : {2, 3, 4, 6, 8, 12, 16, 24}) {
     const int brokers = times * cluster.brokers;
-    Trial& trial = all.emplace_back(Trial{{"brokers", std::to_string(brokers)}});
-    if (cluster.partitions < brokers) trial.push_back({"partitions", std::to_string(brokers)});
+    Settings& change = all.emplace_back(Settings{{"brokers", std::to_string(brokers)}});
+    if (cluster.partitions < brokers) change.push_back({"partitions", std::to_string(brokers)});
   }
 }
 
@@ -61,29 +64,28 @@ std::vector<std::string> values_of_field(const std::string& field, const Source&
   if (field == "partitions") return other_amounts(std::to_string(cluster.partitions));
   if (field == "replicas") return {"3", "4", "5"};
   if (field == "machine" && scenario.prices) return cost::machine_types(*scenario.prices);
-  std::vector<std::string> releases;
-  if (field != "product") return releases;
-  for (const Choice& one : product_choices(source.catalogs())) {
-    const ProfileEntry* entry = source.catalogs().profile(one.value);
-    if (entry != nullptr && product_or_default(entry->product).words.name == product_of(cluster).words.name)
-      releases = {one.value};  // The newest comes last.
+  if (field != "product") return {};
+  std::string newest;
+  for (const ProfileEntry& entry : source.catalogs().profiles) {
+    const std::string& name = entry.aliases.empty() ? entry.profile.name : entry.aliases.front();
+    const bool is_same = product_or_default(entry.product).words.name == product_of(cluster).words.name;
+    if (is_same && ::strverscmp(name.c_str(), newest.c_str()) > 0) newest = name;
   }
-  return releases;
+  return newest.empty() ? std::vector<std::string>() : std::vector{newest};
 }
 
-std::vector<Trial> trials_of(const std::vector<std::string>& keys, const Source& source) {
-  std::vector<Trial> all;
+std::vector<Settings> changes_of(const std::vector<std::string>& keys, const Source& source) {
+  std::vector<Settings> all;
   for (const std::string& key : keys) {
     if (key == "brokers") add_larger_clusters(source.scenario().clusters.front(), all);
     for (const std::string& value : values_of_field(key, source))
       all.push_back({{key == "product" ? "cluster.profile" : key, value}});
   }
-  for (const auto& [path, field, now] : key_controls(source, keys)) {
-    for (const Choice& choice : now.choices)
-      if (!choice.value.empty()) all.push_back({{path, choice.value}});
-    const std::string& written = now.value.empty() ? field.usual : now.value;
+  for (const ScenarioKey& key : keys_at(source, keys)) {
+    for (const std::string& word : key.words) all.push_back({{key.path, word}});
+    const std::string& written = key.written.empty() ? key.usual : key.written;
     for (const std::string& value : other_amounts(written.empty() ? "1" : written))
-      all.push_back({{path, value}});
+      all.push_back({{key.path, value}});
   }
   return all;
 }
@@ -91,7 +93,7 @@ std::vector<Trial> trials_of(const std::vector<std::string>& keys, const Source&
 // A design, and what is wrong with it by the checks that need no sampling.
 struct Attempt {
   Source source;
-  Trial settings{};
+  Settings settings{};
   std::vector<analysis::Alarm> obstacles{};
   double harm = 0;
   std::optional<double> price{};
@@ -109,7 +111,7 @@ class RepairSearch {
   }
 
   // Each round takes the change that removes the most, and of those the cheapest.
-  std::optional<Trial> settings() const {
+  std::optional<Settings> settings() const {
     constexpr int most_rounds = 5;
     std::optional<Attempt> now = examined({});
     for (int round = 0; round < most_rounds && now && now->harm > 0; ++round) now = improved(*now);
@@ -118,7 +120,7 @@ class RepairSearch {
   }
 
  private:
-  std::optional<Attempt> examined(const Trial& settings) const {
+  std::optional<Attempt> examined(const Settings& settings) const {
     const Source::Loaded source = source_.with(settings);
     if (!source) return std::nullopt;
     const Evaluation design = Evaluator().evaluate(*source);
@@ -153,12 +155,12 @@ class RepairSearch {
     for (const analysis::Alarm& alarm : now.obstacles)
       for (const std::string& key : keys_of_alarm(alarm, now.source.scenario()).remedies) keys.insert(key);
     std::optional<Attempt> best;
-    for (const Trial& trial : trials_of({keys.begin(), keys.end()}, now.source)) {
-      Trial settings = now.settings;
+    for (const Settings& change : changes_of({keys.begin(), keys.end()}, now.source)) {
+      Settings settings = now.settings;
       std::erase_if(settings, [&](const Setting& one) {
-        return std::ranges::count(trial, one.path, &Setting::path) > 0;
+        return std::ranges::count(change, one.path, &Setting::path) > 0;
       });
-      settings.insert(settings.end(), trial.begin(), trial.end());
+      settings.insert(settings.end(), change.begin(), change.end());
       std::optional<Attempt> next = examined(settings);
       if (!next || next->harm >= now.harm || (now.price && !next->price)) continue;
       const auto rank = [](const Attempt& one) { return std::tuple(one.harm, one.unpriced, one.price); };
@@ -174,13 +176,30 @@ class RepairSearch {
 
 }  // namespace
 
-std::optional<Improvement> repair_of(const Source& source, const analysis::Report& report) {
-  const std::optional<Trial> settings = RepairSearch(source, report).settings();
+std::optional<Repair> repair_of(const Source& source, const Variants& variants, const Request& request) {
+  const analysis::Report& report = variants.base().report();
+  if (variants.base().stop() != Stop::budget || analysis::verdict_of(report).obstacles.empty())
+    return std::nullopt;
+  const std::optional<Settings> settings = RepairSearch(source, report).settings();
   if (!settings) return std::nullopt;
+  const Source changed = source.with(*settings).value();
+  const Variants repaired(Evaluator().evaluate(changed, request), request, changed);
+  const analysis::DesignVerdict verdict = analysis::verdict_of(repaired.base().report());
+  if (!verdict.obstacles.empty()) return std::nullopt;
+
   std::vector<std::string> words;
   for (const Setting& setting : *settings)
     words.push_back(lowered(key_label(setting.path)) + " to " + setting.value);
-  return Improvement{.what = "set " + analysis::listed(words), .settings = *settings};
+  Improvement change{.what = "set " + analysis::listed(words),
+                     .settings = *settings,
+                     .per_month = variants.extra_price(repaired.base())};
+  const std::optional<Improvement> remedy = remedy_of(repaired, source.catalogs());
+  if (!remedy) return Repair{std::move(change), verdict.is_ruled_out()};
+  change.what += ", and " + remedy->what;
+  change.kind = remedy->kind;
+  change.settings.insert(change.settings.end(), remedy->settings.begin(), remedy->settings.end());
+  if (change.per_month) *change.per_month += remedy->per_month.value_or(0);
+  return Repair{std::move(change)};
 }
 
-}  // namespace nines::scenarios::serve
+}  // namespace nines::scenarios::repair
