@@ -364,7 +364,8 @@ std::optional<std::uint64_t> Adviser::search() {
   const auto is_open = [&](std::uint64_t design) {
     const Arrangement& own = choices_.layout_of(design);
     const auto is_smaller = [&](const Arrangement& other) {
-      return other.site == own.site && other.copies == own.copies && other.brokers <= own.brokers && other.partitions <= own.partitions;
+      return other.site == own.site && other.copies == own.copies && (other.resources.cpu == 0 || own.resources.cpu > 0) &&
+             other.brokers <= own.brokers && other.partitions <= own.partitions;
     };
     return !refuted_.contains(design) && std::none_of(unavailable.begin(), unavailable.end(), is_smaller) && is_allowed(design);
   };
@@ -456,6 +457,10 @@ void Adviser::add_reasons(Advice& advice) {
   }
   advice.alternatives = reasons.alternatives(choice);
   advice.alternatives.insert(advice.alternatives.begin() + 1, other_platforms_.begin(), other_platforms_.end());
+  if (std::optional<Alternative> relational = advice.fits ? with_relational_storage(choice) : std::nullopt) {
+    advice.reasons.push_back(reasons.on_other_storage(choice, *relational));
+    advice.alternatives.push_back(std::move(*relational));
+  }
   add_whole(advice);
   if (hourly_ && advice.fits) add_break_evens(advice);
   const Source source = source_of(needs_, offer_, choice.design, *catalogs_);

@@ -72,8 +72,8 @@ struct Alternative {
   std::string scenario;   // Its file.
   std::string objection;  // A sentence that says why it is out of the question; empty if it meets all requirements.
   std::string options{};  // As in Reason.
-  // Why it is listed. Candidate::index of a `platform` or a `break_even` may be that of another search.
-  enum class Kind : std::uint8_t { location, platform, single, break_even } kind{};
+  // Why it is listed. Candidate::index of a `platform`, a `break_even` or a `storage` may be that of another search.
+  enum class Kind : std::uint8_t { location, platform, single, break_even, storage } kind{};
   bool is_named{};  // By a sentence of the advice.
 };
 
@@ -237,6 +237,7 @@ class Adviser {
   std::vector<Candidate> weighed_;                     // The designs among which the total has decided.
   std::vector<Candidate> with_smaller_disks_;          // The same of the searches before the disks were enlarged.
   std::vector<Alternative> other_platforms_;
+  std::optional<Alternative> with_relational_storage(const Candidate& choice) const;
 };
 
 }  // namespace nines::scenarios

@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <limits>
+#include <span>
 #include <utility>
 
 #include "analysis/exact/full_disks.hpp"
@@ -37,7 +38,9 @@ constexpr double share_for_full_disks = 0.05;  // Of the downtime that is allowe
 constexpr std::int64_t least_broker_memory = std::int64_t{2} << 30;
 
 // On own machines, a broker may also share its machine with all other programs, and then gets so many cores.
-constexpr std::array<int, 4> shared_cores{2, 4, 8, 16};
+constexpr std::array<double, 4> shared_cores{2, 4, 8, 16};
+// A rented machine is only as large as it must be, so there the steps are finer.
+constexpr std::array<double, 8> rented_cores{1.5, 2, 3, 4, 6, 8, 12, 16};
 
 // Evaluates a few small designs, from which the sizes to search follow.
 class Probe {
@@ -99,8 +102,8 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     design.copies = needs.start->copies;
   }
   Measured measured{.has_partitions = has_partitions};
-  for (const std::string& machine : choices.machines) {
-    design.machine = machine;
+  for (std::size_t type = 0; type < choices.machines.size(); ++type) {
+    design.machine = choices.machines[type];
     const auto evaluation = probe.evaluate(design);
     if (!evaluation) return fail(evaluation.error());
     Design single = design;
@@ -112,6 +115,7 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     const bool is_limited = healthy && healthy->binding && healthy->binding->resource == workload::Resource::write_limit;
     measured.broker_per_s = std::max(measured.broker_per_s, (is_limited ? one * most_partitions : all) / design.brokers);
     measured.weakest_per_s = std::min(measured.weakest_per_s, all / design.brokers);
+    measured.vcpu_per_s = std::max(measured.vcpu_per_s, all / design.brokers / choices.cores[type]);
     measured.partition_per_s = std::max(measured.partition_per_s, one);
     const Cluster& cluster = evaluation->scenario().clusters[choices.cluster];
     measured.log_bytes_per_s = log_bytes_per_s(cluster.load) * needs.load() / std::max(1e-9, demand_of(cluster));
@@ -166,6 +170,11 @@ const MachineType& machine_named(const std::string& name, const Offer& offer, co
   return offered != offer.machines.end() ? *offered : *std::find_if(catalogs.machines.begin(), catalogs.machines.end(), is_it);
 }
 
+// In whole GiB.
+std::int64_t broker_memory(const VendorSupport& support, int replicas) {
+  return std::max(least_broker_memory, ((support.memory_per_replica * replicas - 1) / (1 << 30) + 1) << 30);
+}
+
 // How many replicas the memory of a machine type holds.
 int replicas_in_memory(const MachineType& type, const Footprint& footprint) {
   constexpr std::int64_t any = std::numeric_limits<int>::max();
@@ -173,34 +182,71 @@ int replicas_in_memory(const MachineType& type, const Footprint& footprint) {
   return static_cast<int>(is_limited ? std::min(any, type.memory_bytes / footprint.memory_per_replica) : any);
 }
 
-// Gives each layout its installation and the memory of its brokers. Own machines and single brokers get further layouts, in which all
-// programs share their machines.
-void add_installations(const Needs& needs, const InstallationSizer& sizer, const VendorSupport& support, Choices& choices) {
+// The vCPUs to try for a broker that shares a rented machine: a few steps from the least that could sustain the load. At the same price, the
+// first one wins. Sharing saves a few small machines, so it is tried only for small clusters.
+std::vector<double> cores_to_rent(const Needs& needs, const Measured& measured, const Arrangement& layout) {
+  constexpr int most_brokers = 6;
+  constexpr std::ptrdiff_t steps = 3;
+  if (layout.brokers > most_brokers || layout.partitions > layout.brokers || layout.copies > 4) return {};
+  const auto first = std::ranges::lower_bound(rented_cores, needs.least_capacity() / measured.vcpu_per_s / layout.brokers);
+  std::vector<double> all(first, first + std::min(steps, rented_cores.end() - first));
+  std::ranges::reverse(all);
+  return all;
+}
+
+// Gives each layout its installation and the memory of its brokers. It adds further layouts, in which the programs, or the programs and the
+// storage, share the brokers' machines.
+void add_installations(const Needs& needs, const Measured& measured, const InstallationSizer& sizer, const VendorSupport& support, Choices& choices) {
   for (const Site& site : choices.sites) choices.installations.push_back(std::make_shared<const Installation>(sizer.on_own_nodes(site)));
   const int most_cores = *std::max_element(choices.cores.begin(), choices.cores.end());
   std::vector<Arrangement> all;
-  for (Arrangement layout : choices.layouts) {
-    layout.installation = layout.site;
-    const std::int64_t memory = support.memory_per_replica * layout.most_replicas;
-    if (!needs.start) layout.resources.memory_bytes = std::max(least_broker_memory, ((memory - 1) / (1 << 30) + 1) << 30);
-    all.push_back(layout);
-    const auto together = layout.brokers == 1 && !needs.start ? sizer.on_one_machine(choices.sites[layout.site])
-                          : needs.has_own_sites()             ? sizer.next_to_brokers(choices.sites[layout.site], layout.brokers)
-                                                              : std::nullopt;
-    if (!together) continue;
+  const auto add_shared = [&](Arrangement layout, std::optional<Installation> together, std::span<const double> steps) {
+    if (!together) return;
+    const double of_storage = together->shares_machines() ? together->storage.value().vcpus : 0;
     layout.installation = choices.installations.size();
-    choices.installations.push_back(std::make_shared<const Installation>(*together));
-    for (const int cores : shared_cores) {
+    choices.installations.push_back(std::make_shared<const Installation>(std::move(*together)));
+    for (const double cores : steps) {
       layout.resources.cpu = cores;
-      if (cores + together->storage.value().vcpus < most_cores) all.push_back(layout);
+      if (cores + of_storage < most_cores) all.push_back(layout);
+    }
+  };
+  for (Arrangement layout : choices.layouts) {
+    const Site& site = choices.sites[layout.site];
+    layout.installation = layout.site;
+    if (!needs.start) layout.resources.memory_bytes = broker_memory(support, layout.most_replicas);
+    all.push_back(layout);
+    if (layout.brokers == 1 && !needs.start) {
+      add_shared(layout, sizer.on_one_machine(site), shared_cores);
+    } else if (needs.has_own_sites()) {
+      add_shared(layout, sizer.next_to_brokers(site, layout.brokers), shared_cores);
+    } else if (const std::vector<double> steps = cores_to_rent(needs, measured, layout); !needs.start && !steps.empty()) {
+      add_shared(layout, sizer.with_programs_on_brokers(site), steps);
+      add_shared(layout, sizer.next_to_brokers(site, layout.brokers), steps);
     }
   }
   choices.layouts = std::move(all);
 }
 
-void find_small_machines(const InstallationSizer& sizer, const std::vector<MachineType>& machines, Choices& choices) {
-  for (std::uint64_t design = 0; design < choices.designs(); design += choices.disks.size())
-    choices.is_too_small.push_back(!sizer.fits(choices.design(design), machines[design / choices.disks.size() % machines.size()]));
+// A broker that leads no partition is only worth having if one more partition would need a larger machine.
+void find_small_machines(const InstallationSizer& sizer, const std::vector<MachineType>& machines, const VendorSupport& support, Choices& choices) {
+  for (std::uint64_t index = 0; index < choices.designs(); index += choices.disks.size()) {
+    const MachineType& machine = machines[index / choices.disks.size() % machines.size()];
+    const Design design = choices.design(index);
+    Design with_more = design;
+    with_more.resources.memory_bytes = broker_memory(support, design.partitions + 1);
+    const bool is_pointless = design.installation != nullptr && design.partitions < design.brokers && sizer.fits(with_more, machine);
+    choices.is_too_small.push_back(is_pointless || !sizer.fits(design, machine));
+  }
+}
+
+// Only further variants of a layout are dropped. The usual ones show what is wrong if nothing fits.
+void drop_layouts_without_machines(Choices& choices) {
+  choices.keep([&](const Arrangement& layout) {
+    const bool is_variant = layout.installation && !choices.sites[layout.site].is_own && layout.brokers > 1 &&
+                            (layout.resources.cpu > 0 || layout.partitions < layout.brokers);
+    const auto first = choices.is_too_small.begin() + (&layout - choices.layouts.data()) * std::ssize(choices.machines);
+    return !is_variant || std::count(first, first + std::ssize(choices.machines), false) > 0;
+  });
 }
 
 // Leaves out the layouts that do not fit the rest of the scenario to improve, such as those without a broker that its script names.
@@ -232,11 +278,15 @@ bool Choices::has_enough_memory(std::uint64_t design) const {
 }
 
 void Choices::keep(const std::function<bool(const Arrangement&)>& is_wanted) {
+  std::vector<Arrangement> kept;
   std::vector<bool> of_kept;
-  for (std::size_t i = 0; i < is_too_small.size(); ++i)
-    if (is_wanted(layouts[i / machines.size()])) of_kept.push_back(is_too_small[i]);
+  for (std::size_t i = 0; i < layouts.size(); ++i) {
+    if (!is_wanted(layouts[i])) continue;
+    kept.push_back(layouts[i]);
+    for (std::size_t m = 0; m < machines.size() && !is_too_small.empty(); ++m) of_kept.push_back(is_too_small[i * machines.size() + m]);
+  }
+  layouts = std::move(kept);
   is_too_small = std::move(of_kept);
-  std::erase_if(layouts, [&](const Arrangement& layout) { return !is_wanted(layout); });
 }
 
 Design Choices::design(std::uint64_t index) const {
@@ -289,10 +339,12 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   const auto scenario = probe.scenario(needs.start ? choices.design(0) : probe.smallest(choices.sites.front()));
   if (!scenario) return fail(scenario.error());
   const InstallationSizer sizer(needs, offer, catalogs, *scenario);
-  if (needs.business.covers_whole()) add_installations(needs, sizer, profile->support, choices);
+  if (needs.business.covers_whole()) add_installations(needs, *measured, sizer, profile->support, choices);
   check_sites(needs, offer, catalogs, choices);
   if (!needs.start && needs.plans_recovery()) plan_recovery(needs, offer, catalogs, sizer, choices);
-  if (!needs.start) find_small_machines(sizer, types, choices);
+  if (needs.start) return choices;
+  find_small_machines(sizer, types, profile->support, choices);
+  drop_layouts_without_machines(choices);
   return choices;
 }
 

@@ -66,8 +66,10 @@ std::string layout_label(const Choices& choices, const Arrangement& layout) {
   const std::string place = site.has_standby() && !site.is_own ? count(static_cast<int>(site.zones()), "zone", "zones") + " and " + site_words(site)
                             : site.is_own || site.words().size() > longest_place ? site_words(site)
                                                                                  : site.words();
+  const bool has_only_programs = layout.installation && !choices.installations[*layout.installation]->shares_machines();
+  const std::string cores = layout.resources.cpu > 0 ? fmt::format(", {:g} {}", layout.resources.cpu, has_only_programs ? "vCPU" : "shared cores") : "";
   return fmt::format("\"{}, {}, {}, {}{}\"", place, count(layout.brokers, "broker", "brokers"), count(layout.partitions, "partition", "partitions"),
-                     count(layout.copies, "replica", "replicas"), layout.resources.cpu > 0 ? fmt::format(", {:g} shared cores", layout.resources.cpu) : "");
+                     count(layout.copies, "replica", "replicas"), cores);
 }
 
 }  // namespace

@@ -138,13 +138,18 @@ std::string resources_value(const Resources& resources) {
   return fmt::format("{{{0}memory: {1}, requests: {{{0}memory: {1}}}}}", cpu, size_value(resources.memory_bytes));
 }
 
+// Clouds charge for traffic between zones, which consumers avoid if they read from a replica in their own.
+bool reads_nearby(const Design& design) { return !design.site.is_own && design.site.zones() > 1 && design.copies > 1; }
+
 std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, const Remarks& remarks) {
   std::vector<FileKey> keys{{"profile", needs.profile, remarks.profile}, {"nodePool", "brokers"}, {"brokers", std::to_string(design.brokers), remarks.brokers}};
   const Product& product = product_of(needs);
   if (design.partitions > 1 || !product.is_one_group) keys.push_back({"partitions", std::to_string(design.partitions), remarks.partitions});
   keys.push_back({"replication", std::to_string(design.copies), remarks.copies});
   if (product.in_sync)
-    keys.push_back({"inSync", in_sync_value(design), design.site.regions.size() > 1 ? "min.insync.replicas; set both socket buffers to -1" : "min.insync.replicas"});
+    keys.push_back({"inSync", in_sync_value(design),
+                    std::string("min.insync.replicas") + (design.site.regions.size() > 1 ? "; set both socket buffers to -1" : "") +
+                        (reads_nearby(design) ? "; set replica.selector.class and client.rack" : "")});
   if (const std::vector<Site::Region>& sites = design.site.regions; has_leading_region(needs, design.site))
     keys.push_back(
         {"placement",
@@ -291,7 +296,7 @@ std::string broker_zones_value(const Design& design) {
 
 std::string in_sync_value(const Design& design) {
   const char* buffers = design.site.regions.size() > 1 ? ", receiveBuffer: 0B, sendBuffer: 0B" : "";
-  return fmt::format("{{minReplicas: {}{}}}", design.copies > 2 ? 2 : 1, buffers);
+  return fmt::format("{{minReplicas: {}{}{}}}", design.copies > 2 ? 2 : 1, buffers, reads_nearby(design) ? ", followerFetching: true" : "");
 }
 
 std::string load_value(double per_s, double busy_hours) {

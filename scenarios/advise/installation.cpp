@@ -69,6 +69,12 @@ bool fits_in_any_order(const Packing& packing) {
   return left >= nodes_for_any_order(packing);
 }
 
+// Whether the scheduler can place the pods, in each region by itself.
+bool all_fit(const Packing& packing, const Site& site) {
+  const auto has_room = [](const Packing& one) { return !first_unplaced(one); };
+  return has_room(packing) && std::ranges::all_of(packings_by_region(packing, site.regions.size()), has_room);
+}
+
 bool issues_tokens(std::string_view name) { return name == "identityProvider" || name == "managementProvider"; }
 
 }  // namespace
@@ -311,7 +317,38 @@ void InstallationSizer::place_programs(const Site& site, Installation& installat
   }
 }
 
-Installation InstallationSizer::on_own_nodes(const Site& site, std::optional<Duration> restores_in) const {
+double InstallationSizer::price_of(const std::string& machine) const {
+  return offer_.prices.at(static_cast<std::size_t>(std::ranges::find(offer_.machines, machine, &MachineType::name) - offer_.machines.begin()));
+}
+
+// The storage keeps its number of nodes and its disks, and may get larger machines.
+void InstallationSizer::join_storage_if_cheaper(const Site& site, Installation& installation) const {
+  Store& store = installation.storage.value();
+  if (store.machine.empty() || store.is_too_small || site.has_small_third || needs_.start) return;
+  const Demand demand = demand_on(store.kind, true, needs_.business.has("optimize") && store.kind != StorageKind::rdbms);
+  const double share = demand.share(store.nodes / storage_copies(site));
+  double least = store.nodes * price_of(store.machine) + installation.nodes * price_of(installation.machine);
+  const int apart_vcpus = static_cast<int>(store.vcpus);
+  for (std::size_t m = 0; m < offer_.machines.size(); ++m) {
+    const MachineType& machine = offer_.machines[m];
+    const bool is_slow = machine.disk_iops > 0 && machine.disk_iops < demand.iops * share;
+    if (store.nodes * offer_.prices[m] >= least || machine.cores < apart_vcpus || is_slow) continue;
+    if ((!cluster_.support.arm && is_arm(machine.name)) || store.disk_gib * gibibyte > largest_disk(machine.name)) continue;
+    const double vcpus = std::max(1.0, std::ceil(demand.cores * share / Processor(machine).speed(machine.cores)));
+    std::vector<Program> pods = installation.programs;
+    pods.push_back({"secondaryStorage", store.nodes, {vcpus, std::int64_t{store.memory_gib} << 30}, false});
+    if (!all_fit(packing_of(pool_site(site, store.nodes), store.nodes, machine, pods), site)) continue;
+    least = store.nodes * offer_.prices[m];
+    store.machine = machine.name;
+    store.vcpus = vcpus;
+    installation.has_programs_on_storage = true;
+  }
+  if (!installation.has_programs_on_storage) return;
+  installation.machine.clear();
+  installation.nodes = 0;
+}
+
+Installation InstallationSizer::with_stores(const Site& site, std::optional<Duration> restores_in) const {
   Installation installation = without_nodes(site, offer_.is_own ? Hosting::own : Hosting::managed);
   if (!installation.storage) return installation;
   const StorageKind kind = installation.storage->kind;
@@ -321,8 +358,20 @@ Installation InstallationSizer::on_own_nodes(const Site& site, std::optional<Dur
   const bool is_managed = is_sold_managed(kind, offer_) && needs_.business.hosting != Hosting::own;
   installation.storage = is_managed ? managed_store(demand, site) : own_store(demand, site);
   if (has_optimize && is_relational) installation.reports = own_store(demand_on(StorageKind::elasticsearch, false, true), first_region_of(site));
-  place_programs(site, installation);
   return installation;
+}
+
+Installation InstallationSizer::on_own_nodes(const Site& site, std::optional<Duration> restores_in) const {
+  Installation installation = with_stores(site, restores_in);
+  if (!installation.storage) return installation;
+  place_programs(site, installation);
+  join_storage_if_cheaper(site, installation);
+  return installation;
+}
+
+std::optional<Installation> InstallationSizer::with_programs_on_brokers(const Site& site) const {
+  Installation installation = with_stores(site, {});
+  return installation.storage ? std::optional(std::move(installation)) : std::nullopt;
 }
 
 Store InstallationSizer::shared_store(StorageKind kind, int nodes) const {
@@ -342,35 +391,30 @@ std::optional<Installation> InstallationSizer::on_one_machine(const Site& site) 
 }
 
 std::optional<Installation> InstallationSizer::next_to_brokers(const Site& site, int brokers) const {
-  Installation installation = on_own_nodes(site);
+  Installation installation = with_stores(site, {});
   if (!installation.storage || installation.storage->hosting == Hosting::managed) return std::nullopt;
   const bool is_relational = installation.storage->kind == StorageKind::rdbms;
   const int nodes = is_relational ? least_store_nodes : brokers / storage_copies(site);
   if (nodes < least_store_nodes || nodes * storage_copies(site) > brokers) return std::nullopt;
   installation.storage = shared_store(installation.storage->kind, nodes);
   installation.storage->nodes *= storage_copies(site);
-  installation.machine.clear();
-  installation.nodes = 0;
   return installation;
 }
 
 bool InstallationSizer::fits(const Design& design, const MachineType& machine) const {
   const Installation* all = design.installation.get();
-  const bool is_shared = all != nullptr && all->shares_machines();
-  std::vector<Program> programs;
+  const bool is_shared = all != nullptr && all->has_programs_on_brokers();
+  std::vector<Program> programs = is_shared ? all->programs : std::vector<Program>();
   double disk_gib = design.disk_gib;
-  if (is_shared) {
+  if (is_shared && all->shares_machines()) {
     const Store& store = all->storage.value();
-    programs = all->programs;
     programs.push_back({"secondaryStorage", store.nodes, {store.vcpus, std::int64_t{store.memory_gib} << 30}, false});
     disk_gib += store.disk_gib;
   }
   Packing packing = packing_of(design.site, is_shared ? design.brokers : 1, machine, programs);
   const Resources broker{std::max(design.resources.cpu, cluster_.request.cpu), std::max(design.resources.memory_bytes, cluster_.request.memory_bytes)};
   for (std::size_t node = 0; node < packing.zone_of.size(); ++node) packing.pods.push_back({broker, Packing::Pod::Kind::broker, node});
-  const auto has_room = [](const Packing& one) { return !first_unplaced(one); };
-  if (is_shared && !std::ranges::all_of(packings_by_region(packing, design.site.regions.size()), has_room)) return false;
-  return disk_gib * gibibyte <= largest_disk(machine.name) && has_room(packing);
+  return disk_gib * gibibyte <= largest_disk(machine.name) && (is_shared ? all_fit(packing, design.site) : !first_unplaced(packing));
 }
 
 }  // namespace nines::scenarios

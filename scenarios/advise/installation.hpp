@@ -39,14 +39,17 @@ struct Installation {
   std::optional<Store> storage{};  // Absent if the scenario to improve describes its own components.
   std::optional<Store> reports{};  // Optimize needs Elasticsearch next to a relational database.
   std::vector<Program> programs{};
-  std::string machine{};  // Of the programs' nodes; empty if they run on the brokers' machines.
+  std::string machine{};  // Of the programs' nodes; empty if they have none of their own.
   int nodes = 0;
   std::string disk{};                  // The type of all disks.
   bool has_own_database = false;       // The database for log-ins is one of the programs. Otherwise the cloud runs it.
   bool has_separate_identity = false;  // The release has an Identity with its database even without a management cluster.
   bool is_in_cloud = true;
+  bool has_programs_on_storage = false;  // Without nodes of their own, they otherwise run on the brokers' machines.
 
-  bool shares_machines() const { return storage && machine.empty(); }
+  // Whether the storage runs on the brokers' machines. The programs then do too.
+  bool shares_machines() const { return storage && storage->hosting == Hosting::own && storage->machine.empty(); }
+  bool has_programs_on_brokers() const { return storage && machine.empty() && !has_programs_on_storage; }
   bool is_too_small() const { return (storage && storage->is_too_small) || (reports && reports->is_too_small); }
 };
 
@@ -69,9 +72,11 @@ class InstallationSizer {
   // `scenario` is that of any design for these needs. All arguments must outlive the object.
   InstallationSizer(const Needs& needs, const Offer& offer, const Catalogs& catalogs, const Scenario& scenario);
 
-  // With node pools of their own for the storage and for the programs.
+  // Apart from the brokers. The programs share the nodes of the storage if that is cheaper than nodes of their own.
   // With `restores_in`, the storage gets enough nodes to restore its history in that time, if it can.
   Installation on_own_nodes(const Site& site, std::optional<Duration> restores_in = {}) const;
+  // With the programs on the machines of the brokers, and the storage on its own. Absent without a storage.
+  std::optional<Installation> with_programs_on_brokers(const Site& site) const;
   // With all pods on the machines of the brokers. Absent if the storage cannot be spread over so many.
   std::optional<Installation> next_to_brokers(const Site& site, int brokers) const;
   // Everything runs once, on the machine of the only broker. Absent if the requirements ask for a part that cannot.
@@ -82,6 +87,9 @@ class InstallationSizer {
  private:
   struct Demand;
   Installation without_nodes(const Site& site, Hosting of_log_ins) const;
+  Installation with_stores(const Site& site, std::optional<Duration> restores_in) const;
+  void join_storage_if_cheaper(const Site& site, Installation& installation) const;
+  double price_of(const std::string& machine) const;
   Store shared_store(StorageKind kind, int nodes) const;
   Demand demand_on(StorageKind kind, bool serves_operate, bool serves_optimize) const;
   Store own_store(const Demand& demand, const Site& site) const;

@@ -46,16 +46,17 @@ std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
   return keys;
 }
 
-FileKey storage_key(const Store& store, const std::string& brokers_pool) {
+FileKey storage_key(const Installation& installation, const std::string& brokers_pool) {
+  const Store& store = installation.storage.value();
   FileKey key{.name = "secondaryStorage", .below = {{"kind", store.kind == StorageKind::rdbms ? "postgresql" : Enum<StorageKind>::word(store.kind)}}};
   const std::string memory = fmt::format("memory: {}Gi", store.memory_gib);
   if (store.hosting == Hosting::managed)
     key.below.insert(key.below.end(),
                      {{"runs", "external"}, {"replicas", std::to_string(store.nodes)}, {"resources", fmt::format("{{cpu: {:g}}}", store.vcpus)}});
-  else if (store.machine.empty())
+  else if (store.machine.empty() || installation.has_programs_on_storage)
     key.below.insert(key.below.end(), {{"runs", "process"},
                                        {"replicas", std::to_string(store.nodes)},
-                                       {"nodePool", brokers_pool},
+                                       {"nodePool", store.machine.empty() ? brokers_pool : "storage"},
                                        {"resources", fmt::format("{{cpu: {0:g}, requests: {{cpu: {0:g}, {1}}}}}", store.vcpus, memory)}});
   else
     key.below.insert(
@@ -69,9 +70,9 @@ bool is_of_management(const Program& program) {
 }
 
 void add_components(const Installation& installation, const std::string& brokers_pool, const std::string& cluster, InstallationKeys& keys) {
-  const std::string pool = installation.shares_machines() ? brokers_pool : "programs";
+  const std::string pool = installation.has_programs_on_brokers() ? brokers_pool : installation.has_programs_on_storage ? "storage" : "programs";
   const bool manages = program_named(installation, "managementProvider") != nullptr;
-  std::vector<FileKey> own{storage_key(installation.storage.value(), brokers_pool)}, managed;
+  std::vector<FileKey> own{storage_key(installation, brokers_pool)}, managed;
   for (const Program& program : installation.programs) {
     const std::string replicas = program.replicas > 1 ? fmt::format("replicas: {}", program.replicas) : "";
     if (!is_of_management(program))

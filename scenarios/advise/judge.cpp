@@ -152,8 +152,8 @@ Scenario Judge::scenario(std::uint64_t design) const {
 
 Judge::Family Judge::family_of(std::uint64_t design) const {
   const Arrangement& layout = choices_.layout_of(design);
-  const bool is_alone = layout.brokers == 1 && layout.resources.cpu > 0;  // Its programs fail with it, unlike those of other single brokers.
-  return {layout.site, is_alone ? 0 : layout.copies};
+  // Programs that share the brokers' machines fail with them, so such layouts are a family of their own.
+  return {layout.site, layout.resources.cpu > 0 ? -layout.copies : layout.copies};
 }
 
 void Judge::stop_if_interrupted() const {

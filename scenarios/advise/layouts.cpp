@@ -142,6 +142,9 @@ class Layouts {
       for (const int copies : replications)
         if (copies <= sizes[i] && (!site.fails_over() || sizes[i] % 6 == 0)) add(index, sizes[i], copies);
     if (!site.fails_over() && first_ <= 1) add(index, 5, 5, fewer_partitions);
+    // Each replica takes memory, so fewer partitions may fit on smaller machines.
+    if (needs_.business.covers_whole() && first_ == 0 && !site.fails_over())
+      for (int partitions = 2; partitions >= needed_partitions_ && partitions > 0; --partitions) add_one(index, 3, partitions, 3);
     if (const auto asked = only_number(needs_, "brokers"); asked && !needs_.start)
       for (const int copies : replications)
         if (copies <= *asked) add(index, *asked, copies);

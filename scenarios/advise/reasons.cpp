@@ -77,7 +77,9 @@ std::string changed_parts(const Design& from, const Design& to, const Product& p
   const Store &before = *from.installation->storage, &now = *to.installation->storage;
   if (before.kind != now.kind || before.nodes != now.nodes) parts.push_back(fmt::format("{} nodes of {}", now.nodes, storage_called(now)));
   if (from.installation->shares_machines() != to.installation->shares_machines())
-    parts.emplace_back(to.installation->shares_machines() ? "all programs on the same machines" : "further machines for the other programs");
+    parts.push_back(fmt::format("{} on {}", storage_called(now), to.installation->shares_machines() ? "the brokers' machines" : "machines of its own"));
+  if (from.installation->machine.empty() != to.installation->machine.empty() || from.installation->has_programs_on_storage != to.installation->has_programs_on_storage)
+    parts.push_back("the other programs on " + programs_place(*to.installation));
   return analysis::listed(parts);
 }
 
@@ -95,6 +97,17 @@ std::string size_options(const Design& design, const Needs& needs) {
   options += fmt::format(" --only brokers={}", design.brokers);
   if (!product_of(needs).is_one_group) options += fmt::format(" --only partitions={} --only replicas={}", design.partitions, design.copies);
   return options + fmt::format(" --only disk-size={}", design.disk_gib);
+}
+
+// The choices in the scenario that change its price and follow a rule.
+std::string unsearched_said(const Design& design, const Needs& needs) {
+  const Product& product = product_of(needs);
+  std::vector<std::string> all{"disk sizes", "backups"};
+  if (design.installation != nullptr) all.insert(all.end(), {"each program's replicas and resources", "the storage's disk type", "managed services"});
+  if (product.in_sync) all.emplace_back("tiered storage");
+  if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
+  if (!needs.has_own_sites()) all.emplace_back("discounts");
+  return analysis::capitalized(analysis::listed(all)) + '.';
 }
 
 std::string question(const std::string& words) { return analysis::capitalized(words) + '?'; }
@@ -234,8 +247,8 @@ void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons)
   aim.uptime = aim.promise = 0;
   const auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.is_allowed(design); });
   if (!other || choice.figures.cost - other->figures.cost < 1)
-    reasons.push_back({"Cheaper?", "No: with " + site_words(choice.design.site) + ", this is the cheapest cluster that carries the load" +
-                                       (aim.lines.empty() ? "." : " and meets the other requirements.")});
+    reasons.push_back({"Cheaper?", "None of the searched designs with " + site_words(choice.design.site) + " sustains the load" +
+                                       (aim.lines.empty() ? "" : " and meets the other requirements") + " for less."});
   else
     reasons.push_back({"Cheaper?",
                        "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) +
@@ -493,6 +506,8 @@ void Reasons::add_reserved(const Candidate& choice, std::vector<Reason>& reasons
 std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
   std::vector<Reason> reasons;
   add_cheaper(choice, reasons);
+  if (std::isfinite(choice.figures.cost) && !adviser_.needs_.start)
+    reasons.push_back({"Not searched", unsearched_said(choice.design, adviser_.needs_)});
   const std::optional<Candidate> better = add_better(choice, reasons);
   add_sites(choice, better, reasons);
   add_copies(choice, reasons);
@@ -500,6 +515,14 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
   add_platform(choice, reasons);
   add_reserved(choice, reasons);
   return reasons;
+}
+
+Reason Reasons::on_other_storage(const Candidate& choice, const Alternative& other) const {
+  const Candidate& design = other.candidate;
+  return {"PostgreSQL?",
+          fmt::format("Saves {} a month, and replaces {}.{}", money(choice.figures.cost - design.figures.cost),
+                      storage_called(choice.design.installation->storage.value()), changes_said(choice, design, adviser_.needs_)),
+          other.options, cost_of(design)};
 }
 
 std::vector<std::string> Reasons::changes(const Candidate& choice) {

@@ -26,6 +26,7 @@ class Reasons {
   std::vector<std::string> changes(const Candidate& choice);
   // The choice, and the cheapest design at each other location.
   std::vector<Alternative> alternatives(const Candidate& choice);
+  Reason on_other_storage(const Candidate& choice, const Alternative& other) const;
   const std::vector<RankedPair>& rankings() const { return rankings_; }  // Those that for_choice() has stated.
 
  private:

@@ -129,7 +129,7 @@ const char* billed_part(const cost::Item& item, const Installation& installation
   if (is_for("pool programs")) return "other programs";
   if (is_for("load-balancer") || is_for("nat-gateway")) return installation.is_in_cloud ? "load balancer and NAT" : "load balancer";
   if (is_for("kubernetes")) return "Kubernetes";
-  if (is_for("pool ")) return installation.shares_machines() || !installation.storage ? "machines" : "brokers";
+  if (is_for("pool ")) return installation.has_programs_on_brokers() || !installation.storage ? "machines" : "brokers";
   return "other";
 }
 
@@ -164,6 +164,11 @@ const char* storage_called(const Store& store) {
   return store.kind == StorageKind::rdbms ? "PostgreSQL" : store.kind == StorageKind::opensearch ? "OpenSearch" : "Elasticsearch";
 }
 
+std::string programs_place(const Installation& installation) {
+  if (installation.has_programs_on_storage) return std::string("the machines of ") + storage_called(installation.storage.value());
+  return installation.machine.empty() ? "the brokers' machines" : fmt::format("{} x {}", installation.nodes, installation.machine);
+}
+
 std::vector<Reason> installation_lines(const Candidate& whole, const Needs& needs) {
   const Installation& installation = *whole.design.installation;
   if (!installation.storage) return {};
@@ -177,7 +182,7 @@ std::vector<Reason> installation_lines(const Candidate& whole, const Needs& need
     vcpus += program.replicas * program.request.cpu;
     names.push_back(program_called(program.name) + (program.replicas > 1 ? fmt::format(" ({})", program.replicas) : ""));
   }
-  const std::string where = installation.shares_machines() ? "the brokers' machines" : fmt::format("{} x {}", installation.nodes, installation.machine);
+  const std::string where = programs_place(installation);
   lines.push_back({"Other programs", fmt::format("{}: {:.3g} vCPU on {}", analysis::listed(names), vcpus, where)});
   return lines;
 }
@@ -189,7 +194,7 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
     if (store) parts.push_back(part_of(*store));
   for (const Program& program : installation.programs)
     parts.push_back({program_called(program.name), program.replicas, program.request.cpu, static_cast<double>(program.request.memory_bytes) / 0x1p30,
-                     0, installation.machine});
+                     0, installation.has_programs_on_storage ? installation.storage.value().machine : installation.machine});
   analysis::Sheet sheet{.key = "installation",
                         .title = "The whole installation",
                         .method = "brokers by the search, the other parts by rule; sizes are those of one process",

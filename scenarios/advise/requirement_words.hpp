@@ -14,7 +14,8 @@ std::string load_said(const Needs& needs);  // "20,000 instances a day", "100 ta
 // Lines on the load, the process, the history and the place, as far as the user has said more than a rate.
 std::vector<Reason> business_lines(const Needs& needs);
 
-const char* storage_called(const Store& store);  // "Elasticsearch"
+const char* storage_called(const Store& store);                // "Elasticsearch"
+std::string programs_place(const Installation& installation);  // "3 x m6g.large", "the brokers' machines"
 // Lines on the brokers, the storage and the other programs of a design that has an installation.
 std::vector<Reason> installation_lines(const Candidate& whole, const Needs& needs);
 analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs);  // The same for programs.

@@ -74,7 +74,7 @@ class SitePlanner {
   // Each node of the storage restores its own part of the history, so more of them are faster.
   void add_storage_nodes(std::size_t index, Duration rto, const InstallationSizer& sizer) {
     Arrangement& layout = choices_.layouts[index];
-    if (!layout.installation || choices_.installations[*layout.installation]->shares_machines()) return;
+    if (!layout.installation || choices_.installations[*layout.installation]->has_programs_on_brokers()) return;
     const auto scenario = of_layout(index);
     const std::optional<History> history = scenario ? scenario->clusters[choices_.cluster].history : std::nullopt;
     if (!history) return;

@@ -10,7 +10,9 @@
 #include "analysis/report/format.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/board_design.hpp"
 #include "analysis/report/verdict_scope.hpp"
@@ -96,6 +98,8 @@ std::string reason_for_choice(const Advice& advice) {
   std::string words = has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
                                          : "Of the designs searched, it is the cheapest that meets every requirement";
   if (!needs.start && !needs.allows_more_regions()) words += " in one region";
+  if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
+    words += std::string(" with ") + storage_called(advice.choice->design.installation->storage.value());
   words += needs.lasting ? ", with the layout that the third year needs." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +

@@ -33,6 +33,8 @@ std::vector<std::string> sizes_said(const Design& design, const Needs& needs) {
     if (store)
       all.push_back(fmt::format("{} on {} x {} with disks of {} GiB", storage_called(*store), store->nodes,
                                 on(store->machine, store->vcpus), store->disk_gib));
+  if (design.installation->storage)
+    all.push_back("the other programs on " + programs_place(*design.installation));
   return all;
 }
 

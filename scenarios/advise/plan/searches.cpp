@@ -6,6 +6,7 @@
 
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/claims/limits.hpp"
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/run/earlier_work.hpp"
@@ -70,6 +71,35 @@ std::optional<Alternative> Adviser::best_of_platform() {
                      fitting ? "" : objection,
                      fitting ? std::string(" --platform ") + Enum<Platform>::word(needs_.runs_on()) : "",
                      Alternative::Kind::platform};
+}
+
+// A relational database is another product for the team to run, so it is shown and never chosen unasked.
+// Absent unless it is cheaper at the location of the choice.
+std::optional<Alternative> Adviser::with_relational_storage(const Candidate& choice) const {
+  const Installation* own = choice.design.installation.get();
+  if (own == nullptr || needs_.start || needs_.business.storage || hourly_ || needs_.growth)
+    return std::nullopt;
+  if (own->storage.value().kind == StorageKind::rdbms) return std::nullopt;
+  Needs needs = needs_;
+  needs.business.storage = StorageKind::rdbms;
+  const auto narrow = [&](Choices& choices) {
+    choices.keep([&](const Arrangement& layout) {
+      const Site& site = choices.sites[layout.site];
+      return site.regions == choice.design.site.regions && site.fallback == choice.design.site.fallback;
+    });
+  };
+  const auto search =
+      for_one_load(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
+  const std::optional<std::uint64_t> design = search ? (*search)->choose() : std::nullopt;
+  if (!design) return std::nullopt;
+  const Candidate best = (*search)->confirmed(*design);
+  if (!(best.figures.cost < choice.figures.cost)) return std::nullopt;
+  return Alternative{option_title(best.design, needs_) + " with PostgreSQL",
+                     best,
+                     scenario_text((*search)->needs_, offer_, best.design),
+                     "",
+                     " --storage rdbms",
+                     Alternative::Kind::storage};
 }
 
 Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs,
