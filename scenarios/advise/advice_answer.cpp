@@ -240,6 +240,8 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   analysis::add_line(analysis::power_loss_line(figures), lines);
   analysis::add_line(analysis::unsealing_line(figures), lines);
   add_whole_bill(advice, lines);
+  analysis::add_line(assumed_costs_line(advice), lines);
+  analysis::add_line(platforms_line(advice), lines);
   if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
   if (figures.cluster.layout == analysis::Subject::Cluster::Layout::pinned)
     lines.push_back({"Layout", figures.cluster.words.say("pin each {broker} to a zone: a spread constraint is not enough")});
@@ -338,6 +340,21 @@ AnswerLine keep_alive_line(const Needs& needs) { return {"Keep-alive", client_pl
 AnswerLine library_line(const Advice& advice) {
   const ClientPlan plan = client_plan(advice.needs, advice.choice.value().design.site.regions.size());
   return {"Library", plan.words.empty() ? figures_of_choice(advice).cluster.short_clients : plan.words};
+}
+
+AnswerLine assumed_costs_line(const Advice& advice) {
+  return {"Assumed cost", assumed_costs_said(advice.whole.value_or(advice.choice.value()), advice.needs)};
+}
+
+AnswerLine platforms_line(const Advice& advice) {
+  std::string words;
+  for (const Alternative& one : advice.alternatives) {
+    if (one.kind != Alternative::Kind::platform) continue;
+    const std::string items = price_difference_said(advice.choice.value(), one.candidate, advice.currency);
+    if (items.empty()) continue;
+    words += fmt::format("{}On {}, you pay {} a month.", words.empty() ? "" : " ", platform_of(one.candidate.evaluation->scenario()), items);
+  }
+  return {"Platforms", words};
 }
 
 std::string with_options(const Reason& reason) {

@@ -220,6 +220,7 @@ void add_installations(const Needs& needs, const Measured& measured, const Insta
     } else if (needs.has_own_sites()) {
       add_shared(layout, sizer.next_to_brokers(site, layout.brokers), shared_cores);
     } else if (const std::vector<double> steps = cores_to_rent(needs, measured, layout); !needs.start && !steps.empty()) {
+      if (layout.brokers < sizer.least_nodes_for_programs(site, *choices.installations[layout.site])) continue;
       add_shared(layout, sizer.with_programs_on_brokers(site), steps);
       add_shared(layout, sizer.next_to_brokers(site, layout.brokers), steps);
     }

@@ -295,13 +295,17 @@ bool InstallationSizer::holds_programs(const Site& site, int nodes, const Machin
   return nodes / static_cast<int>(site.zones()) >= nodes_for_any_order(packing_of(site, nodes, machine, programs));
 }
 
+// A program that runs once needs a second zone in the first region.
+int InstallationSizer::least_nodes_for_programs(const Site& site, const Installation& installation) const {
+  const bool has_single = std::ranges::find(installation.programs, 1, &Program::replicas) != installation.programs.end();
+  const bool needs_second_zone = has_single && needs_.has_pods() && site.regions.front().zones.size() > 1;
+  return needs_second_zone ? static_cast<int>(pool_site(site, most_store_nodes).regions.size()) + 1 : 2;
+}
+
 // The cheapest nodes on which the programs fit, also without a zone.
 void InstallationSizer::place_programs(const Site& site, Installation& installation) const {
   constexpr int most_nodes = 24;
-  // A program that runs once needs a second zone in the first region.
-  const bool has_single = std::ranges::find(installation.programs, 1, &Program::replicas) != installation.programs.end();
-  const bool needs_second_zone = has_single && needs_.has_pods() && site.regions.front().zones.size() > 1;
-  const int least_nodes = needs_second_zone ? static_cast<int>(pool_site(site, most_nodes).regions.size()) + 1 : 2;
+  const int least_nodes = least_nodes_for_programs(site, installation);
   double least = std::numeric_limits<double>::infinity();
   installation.machine = offer_.machines.back().name;
   installation.nodes = most_nodes;
@@ -325,6 +329,7 @@ double InstallationSizer::price_of(const std::string& machine) const {
 void InstallationSizer::join_storage_if_cheaper(const Site& site, Installation& installation) const {
   Store& store = installation.storage.value();
   if (store.machine.empty() || store.is_too_small || site.has_small_third || needs_.start) return;
+  if (store.nodes < least_nodes_for_programs(site, installation)) return;
   const Demand demand = demand_on(store.kind, true, needs_.business.has("optimize") && store.kind != StorageKind::rdbms);
   const double share = demand.share(store.nodes / storage_copies(site));
   double least = store.nodes * price_of(store.machine) + installation.nodes * price_of(installation.machine);

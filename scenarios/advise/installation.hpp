@@ -81,6 +81,7 @@ class InstallationSizer {
   std::optional<Installation> next_to_brokers(const Site& site, int brokers) const;
   // Everything runs once, on the machine of the only broker. Absent if the requirements ask for a part that cannot.
   std::optional<Installation> on_one_machine(const Site& site) const;
+  int least_nodes_for_programs(const Site& site, const Installation& installation) const;
   // Whether the brokers of a design, and the pods that share their machines, fit on this type.
   bool fits(const Design& design, const MachineType& machine) const;
 

@@ -92,6 +92,9 @@ std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs) {
   for (const auto& line : {vendor_line(choice, cluster, needs), retention_line(choice.design, cluster, needs)})
     if (line) lines.push_back(*line);
   const Product& product = product_of(cluster);
+  if (product.has_topics() && !needs.start)
+    lines.push_back({"Partitions",
+                     fmt::format("{} sustain the load. They are not sized for your consumers, of which a group can use at most one for each.", cluster.partitions)});
   if (cluster.brokers > cluster.replication && product.placement == PlacementRule::across_zones && !product.zone_setting.empty())
     lines.push_back({"Placement", "replicas must be in different zones: " + product.zone_setting});
   return lines;

@@ -104,7 +104,7 @@ std::string unsearched_said(const Design& design, const Needs& needs) {
   const Product& product = product_of(needs);
   std::vector<std::string> all{"disk sizes", "backups"};
   if (design.installation != nullptr) all.insert(all.end(), {"each program's replicas and resources", "the storage's disk type", "managed services"});
-  if (product.in_sync) all.emplace_back("tiered storage");
+  if (product.has_topics()) all.emplace_back("tiered storage");
   if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
   if (!needs.has_own_sites()) all.emplace_back("discounts");
   return analysis::capitalized(analysis::listed(all)) + '.';
@@ -145,7 +145,8 @@ std::string Reasons::rank(const Candidate& from, const Candidate& to) {
   const std::string advised = "the advised design";
   const std::string other = from.design.disk_gib != to.design.disk_gib && from == to ? "the same with larger disks"
                             : from == to                                             ? "the same on the other platform"
-                                         : fmt::format("{}, {} replicas", words_of(to.design, adviser_.needs_), to.design.copies);
+                                                                                     : words_of(to.design, adviser_.needs_) + ", " +
+                                               analysis::number_of(static_cast<std::size_t>(to.design.copies), "replica", "replicas");
   rankings_.push_back({is_better ? other : advised, is_better ? advised : other, *ranking});
   return ranking_suffix(*ranking);
 }

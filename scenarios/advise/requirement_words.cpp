@@ -7,6 +7,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
@@ -117,6 +118,12 @@ std::string part_said(const SizedPart& part, const char* data) {
                      part.data_bytes > 0 ? fmt::format(", for {} of {}", analysis::size_said(part.data_bytes), data) : "");
 }
 
+// A design for brokers alone has an empty one.
+const Installation& installation_of(const Candidate& design) {
+  static const Installation none;
+  return design.design.installation != nullptr ? *design.design.installation : none;
+}
+
 // The part of the installation that an item of the bill belongs to.
 const char* billed_part(const cost::Item& item, const Installation& installation) {
   const auto is_for = [&](std::string_view word) { return item.purpose.find(word) != std::string::npos; };
@@ -218,6 +225,49 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
                           cell(part.data_bytes / 0x1p30),
                           {part.machine.empty() ? whole.design.machine : part.machine}});
   return sheet;
+}
+
+std::string assumed_costs_said(const Candidate& whole, const Needs& needs) {
+  constexpr double notable = 0.1;
+  const Priced* priced = whole.evaluation->costs().bill();
+  if (priced == nullptr || needs.start || !(whole.figures.cost > 0)) return {};
+  const bool brokers_retain = whole.evaluation->scenario().clusters.front().footprint.retention > 0s;
+  const bool is_retention_assumed = brokers_retain ? !needs.log_retention : !needs.business.retention;
+  std::map<std::string, double> shares;
+  for (const cost::Item& item : priced->bill.items) {
+    const std::string_view part = billed_part(item, installation_of(whole));
+    const bool holds_retained = item.category == cost::Category::storage && (brokers_retain || part == "secondary storage");
+    const char* cause = part == "backups"                                  ? (needs.lost_data ? "" : "The assumed daily backup")
+                        : holds_retained && is_retention_assumed           ? "The assumed retention"
+                        : part == "load balancer" && needs.has_own_sites() ? "The assumed price of load balancers"
+                                                                           : "";
+    shares[cause] += cost::value_of(item.amount.micros) / whole.figures.cost;
+  }
+  std::vector<std::string> sentences;
+  for (const auto& [cause, share] : shares)
+    if (!cause.empty() && share > notable) sentences.push_back(fmt::format("{} causes {:.0f} % of the bill.", cause, 100 * share));
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
+std::string price_difference_said(const Candidate& from, const Candidate& to, const std::string& currency) {
+  constexpr std::size_t most_parts = 3;
+  // Designs differ in which parts share machines, so all machines count together.
+  std::map<std::string, double> more;
+  for (const auto& [design, sign] : {std::pair{&from, -1}, {&to, 1}}) {
+    const Priced* priced = design->evaluation->costs().bill();
+    if (priced == nullptr) return {};
+    for (const cost::Item& item : priced->bill.items) {
+      const std::string part = item.category == cost::Category::compute ? "machines" : billed_part(item, installation_of(*design));
+      more[item.category == cost::Category::storage && part != "backups" ? "disks" : part] += sign * cost::value_of(item.amount.micros);
+    }
+  }
+  std::vector<std::pair<std::string, double>> parts(more.begin(), more.end());
+  std::ranges::stable_sort(parts, std::greater(), [](const auto& one) { return std::fabs(one.second); });
+  std::vector<std::string> words;
+  for (const auto& [name, amount] : parts)
+    if (words.size() < most_parts && std::fabs(amount) >= 1)
+      words.push_back(fmt::format("{} {} for {}", analysis::money_said(std::fabs(amount), currency), amount > 0 ? "more" : "less", name));
+  return analysis::listed(words);
 }
 
 std::string bill_parts(const Candidate& whole) {

@@ -204,6 +204,18 @@ std::string won_tie_said(const JudgedSide& first, const JudgedSide& second, cons
                      analysis::total_text(first.metrics), analysis::total_text(second.metrics));
 }
 
+// Null unless the first design might only be ahead because nobody has checked whether its history fits its storage.
+const JudgedSide* rival_with_checked_storage(const std::vector<JudgedSide>& all) {
+  const auto has_cluster = [](const JudgedSide& one, const auto& is_so) {
+    return one.side->scenario != nullptr && std::ranges::any_of(one.side->scenario->clusters, is_so);
+  };
+  if (!has_cluster(all.front(), [](const Cluster& cluster) { return cluster.secondary_storage && !cluster.history; })) return nullptr;
+  const auto checked = std::find_if(all.begin() + 1, all.end(), [&](const JudgedSide& one) {
+    return one.verdict.is_met() && has_cluster(one, [](const Cluster& cluster) { return cluster.history.has_value(); });
+  });
+  return checked == all.end() ? nullptr : &*checked;
+}
+
 void add_reason(const KnownOfAll& known, Decision& decision) {
   const std::vector<JudgedSide>& all = decision.sides;
   const auto possible = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const JudgedSide& one) { return one.verdict.is_met(); }));
@@ -218,6 +230,11 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
   } else if (!decision.has_one_load || !decision.has_same_requirements) {
     decision.kind = Decision::Kind::unlike;
     decision.reason = "Each is judged by its own, so none is recommended.";
+  } else if (const JudgedSide* checked = rival_with_checked_storage(all)) {
+    decision.kind = Decision::Kind::unlike;
+    decision.has_same_requirements = false;
+    decision.reason = fmt::format("Only {} says how long it keeps its history, so the storage of {} was not checked. None is recommended.",
+                                  checked->side->name, all.front().side->name);
   } else if (put_safer_first(known, decision.sides)) {
     decision.reason = among + won_tie_said(all[0], all[1], known);
   } else if (known.total) {

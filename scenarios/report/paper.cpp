@@ -76,6 +76,13 @@ Paper::Cell manual_work_cell(const PaperColumn& column) {
   return {column.world ? manual_work_said(*column.option->scenario, column.option->cluster) : ""};
 }
 
+// Empty if the design has no secondary storage.
+std::string storage_in(const PaperColumn& column) {
+  if (!column.world) return {};
+  const Cluster& cluster = column.option->scenario->clusters[column.option->cluster];
+  return !cluster.secondary_storage ? "" : cluster.storage.is_relational ? "a relational database" : "Elasticsearch or OpenSearch";
+}
+
 Paper::Cell design_cell(const PaperColumn& column) {
   if (!column.world) return {};
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
@@ -122,6 +129,12 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
   const auto add = [&](Paper::Row row, std::vector<Paper::Row>& rows) {
     if (!std::ranges::all_of(row.cells, [](const Paper::Cell& cell) { return cell.text.empty(); })) rows.push_back(std::move(row));
   };
+  const auto design_with_storage = [&](const PaperColumn& column) {
+    Paper::Cell cell = design_cell(column);
+    const std::string storage = storage_in(column);
+    if (!storage.empty() && storage != storage_in(columns.front())) cell.note += "; with " + storage;
+    return cell;
+  };
   std::set<std::string_view> keys;
   std::vector<analysis::NamedScorecard> cards;
   cards.reserve(columns.size());
@@ -132,7 +145,7 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
     const auto cell_of = [&](const PaperColumn& column) { return score_cell(column, joined.row); };
     add(row_of(is_cost ? paper_cost_label : joined.title, cell_of), row.loss ? paper.losses : paper.figures);
     keys.insert(row.key);
-    if (row.is_verdict()) add(row_of("Design", design_cell), paper.figures);
+    if (row.is_verdict()) add(row_of("Design", design_with_storage), paper.figures);
     if (is_cost) add(row_of(analysis::total_title, yearly_total_cell), paper.figures);
   }
   add(row_of("People must", manual_work_cell), paper.figures);

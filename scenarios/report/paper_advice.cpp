@@ -172,7 +172,8 @@ void add_outlook(const Advice& advice, Paper& paper) {
   const std::string gives_up = choice_gives_up(advice);
   const std::vector<Paper::Line> next = lines_of({yearly_bills_line(advice), next_step_line(advice)});
   paper.answers.insert(paper.answers.begin() + (paper.answers.empty() ? 0 : 1), next.begin(), next.end());
-  std::ranges::copy(lines_of({backup_line(advice), {"Main cause", advice.main_cause}}), std::back_inserter(paper.answers));
+  std::ranges::copy(lines_of({platforms_line(advice), assumed_costs_line(advice), backup_line(advice), {"Main cause", advice.main_cause}}),
+                    std::back_inserter(paper.answers));
   std::ranges::copy(lines_of(year_lines(advice)), std::back_inserter(paper.sizes));
   std::ranges::copy(lines_of({reserves_line(advice), library_line(advice), {gives_up_figure, gives_up.empty() ? "" : "it is " + gives_up}}),
                     std::back_inserter(paper.sizes));

@@ -65,7 +65,7 @@ void draw_backups(const Scenario& scenario, Picture& picture) {
   }
   if (are_elsewhere) picture.second_parts.push_back({.name = "Backups", .count = 1});
   if (const auto& standby = operations.standby) {
-    const char* name = standby->kind == Standby::Kind::cold   ? "Machines are started after a loss"
+    const char* name = standby->kind == Standby::Kind::cold   ? "Cold standby without machines"
                        : standby->kind == Standby::Kind::warm ? "Warm standby of the whole installation"
                                                               : "Hot standby of the whole installation";
     picture.second_parts.push_back({.name = name, .count = 1, .is_broker = standby->kind != Standby::Kind::cold});

@@ -133,7 +133,10 @@ Json tiles_json(const analysis::Scorecard& card) {
   Json tiles = Json::array();
   for (const analysis::Score& score : card)
     if (is_tile(*score.row))
-      tiles.push_back({{"label", score.title + (score.cluster.empty() ? "" : " of " + score.cluster)}, {"figure", score.text}, {"note", score.note()}});
+      tiles.push_back({{"label", score.title + (score.cluster.empty() ? "" : " of " + score.cluster)},
+                       {"figure", score.text},
+                       {"note", score.note()},
+                       {"is_bad", score.mark == analysis::AnswerLine::Mark::bad}});
   return tiles;
 }
 

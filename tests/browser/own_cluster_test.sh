@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# The page of `nines serve` for people with a cluster of their own: five jobs, and saved work.
+# The page of `nines serve` for people with a cluster of their own: their jobs, and saved work.
 # shellcheck source=tests/browser/prepare.sh
 . "$NINES_SOURCE_DIR/tests/browser/prepare.sh"
 set -eu

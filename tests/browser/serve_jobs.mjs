@@ -1,4 +1,4 @@
-// Five jobs of people with a cluster of their own. Each ends with a design that works and a paper, without the text editor.
+// Jobs of people with a cluster of their own. Most end with a design that works and a paper, without the text editor.
 // node serve_jobs.mjs [firefox]
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, launch_firefox, shows, texts} from './browser.mjs';
@@ -116,7 +116,17 @@ async function own_against_advice(page, user) {
   await shows(page, '.compared tr', /^Cost[^U]* EUR[^U]* EUR/);
 }
 
-for (const job of [two_data_centres, helm_values, strimzi, kafka, own_against_advice]) {
+// The brokers meet the target, but cuts between the sites fail more requests than it allows.
+async function three_sites(page, user) {
+  await user.paste(own_file('sites.yaml'));
+  await shows(page, '#design .verdict', /^✓ It meets every requirement: .*\. But fewer than 99.95\s% of the requests succeed\.$/);
+  await shows(page, '.tiles .short', /^99\.9[0-4]/);
+  await proposed(page);
+  await shows(page, '.causes .hint', /network cuts between sites/);
+  check(!/zone|region|hall/.test((await texts(page, '.failures td, .failures th')).join(' ')), 'a hall has a row next to its site');
+}
+
+for (const job of [three_sites, two_data_centres, helm_values, strimzi, kafka, own_against_advice]) {
   const page = Object.assign(await open_start(browser, url, {width: 1366, height: 768}), {title_of_test: job.name});
   await job(page, user_of(page));
   await page.close();

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <cmath>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -39,8 +38,8 @@ std::vector<BoardOption> board_options(const Advice& advice) {
     if (std::ranges::none_of(all, is_same)) all.push_back(std::move(option));
   };
   const auto add_sites = [&](const auto& is_wanted) {
-    for (const Alternative& one : std::span(advice.alternatives).subspan(1))
-      if (is_wanted(one)) add({one.title, &one.candidate, as_required(one.candidate.verdict), !one.objection.empty()});
+    for (const Alternative* one : others_by_price(advice))
+      if (is_wanted(*one)) add({one->title, &one->candidate, as_required(one->candidate.verdict), !one->objection.empty()});
   };
   const auto add_reasons = [&](const auto& is_wanted) {
     for (const Reason& reason : advice.reasons)

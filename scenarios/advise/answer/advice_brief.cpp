@@ -90,6 +90,8 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
     if (++count <= lines_up_to_availability || !whole.board || line.mark == AnswerLine::Mark::bad) lines.add(std::move(line));
   if (whole.board) lines.add(analysis::extrapolation_line(figures), important);
   lines.add(yearly_bills_line(advice));
+  lines.add(assumed_costs_line(advice), always);
+  lines.add(platforms_line(advice), always);
   const bool must_set_clients = !client_plan(advice.needs, advice.choice->design.site.regions.size()).words.empty();
   lines.add(library_line(advice), must_set_clients ? always : useful);
   lines.add(next_step_line(advice), important);

@@ -1,6 +1,7 @@
 #include "scenarios/advise/answer/advice_scorecards.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <cctype>
 #include <span>
 #include <utility>
@@ -128,17 +129,23 @@ analysis::Sheet options_sheet(const Advice& advice) {
 
 std::string choice_gives_up(const Advice& advice) {
   const std::string cluster = cluster_of(advice.needs);
-  std::vector<analysis::DesignStanding> rivals;
-  std::vector<std::string> names;
-  for (const Alternative& one : advice.alternatives) {
-    if (&one == &advice.alternatives.front() || !one.objection.empty()) continue;
-    rivals.emplace_back(scorecard_metrics(one.candidate, advice.needs), one.candidate.verdict.kind, cluster);
-    std::string& name = names.emplace_back(analysis::plain(one.title));
-    name.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(name.front())));
-  }
   const analysis::DesignStanding own(advice.report.metrics, verdict_of_choice(advice).kind, cluster);
-  const auto safest = analysis::safest_rival(own, rivals);
-  return safest ? less_safe_said(own, rivals[*safest], names[*safest]) : "";
+  for (const Alternative* one : others_by_price(advice)) {
+    if (!one->objection.empty()) continue;
+    const analysis::DesignStanding rival(scorecard_metrics(one->candidate, advice.needs), one->candidate.verdict.kind, cluster);
+    if (!analysis::safest_rival(own, {&rival, 1})) continue;
+    std::string name = analysis::plain(one->title);
+    name.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(name.front())));
+    return less_safe_said(own, rival, name);
+  }
+  return {};
+}
+
+std::vector<const Alternative*> others_by_price(const Advice& advice) {
+  std::vector<const Alternative*> all;
+  for (std::size_t i = 1; i < advice.alternatives.size(); ++i) all.push_back(&advice.alternatives[i]);
+  std::ranges::stable_sort(all, {}, [](const Alternative* one) { return std::isfinite(one->candidate.figures.cost) ? one->candidate.figures.cost : 0; });
+  return all;
 }
 
 }  // namespace nines::scenarios

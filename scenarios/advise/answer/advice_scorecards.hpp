@@ -39,4 +39,6 @@ std::string needed_said(const Needs& needs);  // "24/s at peaks, 36.9/s with the
 // The failure that loses the most data, and the one that fails the most requests. Empty if there is none.
 std::string worst_failure_said(const analysis::Scorecard& card);
 
+std::vector<const Alternative*> others_by_price(const Advice& advice);  // All alternatives but the choice, the cheapest first.
+
 }  // namespace nines::scenarios

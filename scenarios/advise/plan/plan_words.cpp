@@ -96,7 +96,11 @@ analysis::AnswerLine yearly_bills_line(const Advice& advice) {
       bills.push_back(fmt::format("{}{} in year {}",
                                   analysis::money_said(one.candidate.figures.cost, advice.currency),
                                   bills.empty() ? " a month" : "", one.number));
-  return {"Later", analysis::listed(bills)};
+  if (bills.empty()) return {};
+  double total = 0;
+  for (const PlannedYear& one : advice.plan) total += 12 * one.candidate.figures.cost;
+  return {"Later", fmt::format("{}; {} over the {} years", analysis::listed(bills),
+                               analysis::money_said(total, advice.currency), advice.plan.size())};
 }
 
 std::vector<analysis::AnswerLine> year_lines(const Advice& advice) {

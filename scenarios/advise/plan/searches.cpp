@@ -139,7 +139,8 @@ std::vector<Claim> Adviser::limits_of(const Candidate& design) {
   return all;
 }
 
-// Brokers are only added, and their disks only grow.
+// Brokers are only added, and their disks only grow. Programs stay on the brokers' machines or apart from them
+// for as long as such a layout is searched.
 std::optional<PlannedYear> Adviser::year_after(const PlannedYear& before) const {
   const Design& earlier = before.candidate.design;
   Needs needs = at_end_of_year(needs_, before.number + 1);
@@ -155,6 +156,10 @@ std::optional<PlannedYear> Adviser::year_after(const PlannedYear& before) const 
                             layout.brokers >= earlier.brokers;
       return has_size && choices.sites[layout.site].words() == earlier.site.words();
     });
+    const auto shares_alike = [&](const Arrangement& layout) {
+      return (layout.resources.cpu > 0) == (earlier.resources.cpu > 0);
+    };
+    if (std::ranges::any_of(choices.layouts, shares_alike)) choices.keep(shares_alike);
   };
   const auto search =
       for_one_load(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});

@@ -61,7 +61,7 @@ function design_verdict() {
     const {kind, text, requirements} = found.run.design_verdict,
       is_judged = kind !== 'met' || requirements > 0,
       others_said = [];
-    let words = kind === 'met' && is_judged ? text.replace(/\.$/, () => `: ${listed(kept.shown.required)}.`) : text;
+    let words = kind === 'met' && is_judged ? text.replace(/(?<=every requirement)\./, () => `: ${listed(kept.shown.required)}.`) : text;
     // The verdict has the first sentence of an alarm that decides it. It gets the others too, so that each alarm appears once.
     for (const alarm of kept.shown.brief.alarms.filter(one => !text.includes(one))) {
       const [first] = alarm.split(/(?<=\.) /);
@@ -69,7 +69,7 @@ function design_verdict() {
       else others_said.push(without_options(alarm));
     }
     verdict.className = `verdict ${is_judged ? kind : 'undecided'}`;
-    verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + expected(words);
+    verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + reworded(expected(words));
     refill(others, alarms(others_said));
   });
   return [verdict, others];
@@ -148,8 +148,8 @@ function design_losses() {
 
 function design_tiles() {
   const tiles = el('dl', {class: 'tiles', 'aria-live': 'polite'}),
-    tile = ({label, figure, note}, i) =>
-      el('div', {title: reworded(sentence(kept.shown.terms[i].meaning))}, el('dt', null, label), el('dd', {class: 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
+    tile = ({label, figure, note, is_bad}, i) =>
+      el('div', {title: reworded(sentence(kept.shown.terms[i].meaning))}, el('dt', null, label), el('dd', {class: is_bad ? 'value short' : 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
   when('shown', () => refill(tiles, kept.shown.tiles.map(tile)));
   when('compared', () =>
     tiles.querySelectorAll('.change').forEach((node, i) => {

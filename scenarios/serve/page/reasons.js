@@ -40,7 +40,7 @@ function reasons_part() {
   // The causes of the downtime do not explain why requests miss a target that the uptime meets.
   when('explained', explained => {
     const line = explained.answer.lines.find(one => one.figure === 'Requests fail');
-    if (!line || !found.run.verdict?.scope.missed_by_requests) return;
+    if (!line || !found.run.design_verdict?.scope.missed_by_requests) return;
     refill(causes, of_worst_cluster(causes_in_brief), el('p', {class: 'hint'}, `Requests fail ${line.words}.`));
   });
   return [causes, bill];

@@ -33,4 +33,6 @@ with tempfile.TemporaryDirectory() as name:
     assert "enabled=false" not in first and "--set identity.enabled=false,optimize.enabled=false" in second
     assert "managementIdentity" not in design["management"]["components"], "it has the default of one replica"
     assert "PostgreSQL with a standby" in text and design["costs"]["services"]["postgres-vcpu"] == 2 * 2
-    assert sum(zone.startswith("eu-central-1/") for zone in design["topology"]["nodePools"]["programs"]["zones"]) > 1, "Optimize can move"
+    pool = design["topology"]["nodePools"][design["cluster"]["components"]["optimize"]["nodePool"]]
+    in_first = [zone for zone in pool["zones"] if zone.startswith("eu-central-1/")]
+    assert pool["nodes"] > 2 and (len(in_first) > 1 or in_first == ["eu-central-1/*"]), "Optimize can move"
