@@ -136,7 +136,10 @@ void add_systemic_loss(const std::string& family, const std::vector<LossCase>& c
   out.push_back(calculated_figure(family + "per_year", {per_year, per_year, per_year}, "1/year", "the sum of their rates"));
 }
 
-std::vector<std::string> names_of_place(const failure::Site& site, const failure::Element& place) {
+// A fault of a site's only hall hits the site, but scripts name the hall.
+std::vector<std::string> names_of_place(const failure::Site& site, const failure::Mode& mode, const failure::Element& place) {
+  if (site.has_own_sites && mode.scope == failure::Scope::zone && place.scope == failure::Scope::region)
+    return {site.zones[static_cast<std::size_t>(std::ranges::find(site.zone_region, place.a) - site.zone_region.begin())]};
   const std::vector<std::string>& names = failure::names_of(site, place.scope);
   return failure::is_pair(place.scope) ? std::vector{names[place.a], names[place.b]} : std::vector{names[place.a]};
 }
@@ -178,7 +181,7 @@ FaultImpacts::FaultImpacts(const Scenario& scenario, const world::Options& world
       const failure::Mode& mode = plan.options.modes[of_cluster.size()];
       OfMode& one = of_cluster.emplace_back(OfMode{std::move(impacts), {}, {}, world::mean_repair_s(mode)});
       if (one.impacts.empty()) continue;
-      one.place = names_of_place(plan.site, one.impacts.front().place);
+      one.place = names_of_place(plan.site, mode, one.impacts.front().place);
       one.method = fmt::format("{} on {} for {}", mode.name, fmt::join(one.place, ","), analysis::time_said(world::mean_repair_s(mode)));
       if (failure::is_link(mode.scope)) one.method += succession_words(plan.options, one.impacts.front().succession);
     }

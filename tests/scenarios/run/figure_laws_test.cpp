@@ -148,6 +148,7 @@ TEST(FigureLaws, LosingTheOnlyHallOfASiteIsLosingTheSite) {
   for (const char* profile : {"camunda-8.10", "etcd-3.6", "nats-2.14", "rabbitmq-4"})
     for (const std::vector<int>& halls : {std::vector{1}, {1, 1}, {1, 1, 1}}) {
       const analysis::Metrics metrics = single_faults_of(own_sites(profile, halls));
+      EXPECT_THAT(analysis::find(metrics, "loss.zone.seconds")->method, testing::ContainsRegex("zone-outage on s./a for"));
       for (const char* figure : {"seconds", "share"}) {
         const double of_site = value_in(metrics, fmt::format("loss.region_destroyed.{}", figure));
         EXPECT_NEAR(value_in(metrics, fmt::format("loss.zone_destroyed.{}", figure)), of_site, 0.01 * of_site) << profile << ' ' << halls.size();
