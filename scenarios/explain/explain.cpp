@@ -128,7 +128,7 @@ Explained with_outcome(analysis::Book book, const Variants& variants) {
 }
 
 Explained explanation(Variants& variants, const Improve& improve, const Protect& protect, const Catalogs* catalogs = nullptr,
-                      const std::optional<repair::Repair>& mended = {}) {
+                      const std::optional<repair::Repair>& repaired = {}) {
   const Evaluation& evaluation = variants.base();
   const Scenario& scenario = evaluation.scenario();
   const world::Options& world = evaluation.world();
@@ -167,10 +167,10 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
   // After a stop, an empty list does not mean that nothing helps.
   while (!improvements.empty() && improvements.back().empty() && (evaluation.stop() != Stop::budget || !variants.outcome().is_whole()))
     improvements.pop_back();
-  const std::optional<Improvement> remedy = catalogs != nullptr && !is_unstable && !mended ? remedy_of(variants, *catalogs) : std::nullopt;
+  const std::optional<Improvement> remedy = catalogs != nullptr && !is_unstable && !repaired ? remedy_of(variants, *catalogs) : std::nullopt;
   if (remedy) book.sheets.push_back(remedy_sheet(*remedy));
-  if (mended) book.sheets.push_back(repair_sheet(mended->change));
-  book.answer = explained(evaluation, improvements, protections, remedy, mended);
+  if (repaired) book.sheets.push_back(repair_sheet(repaired->change));
+  book.answer = explained(evaluation, improvements, protections, remedy, repaired);
   return with_outcome(std::move(book), variants);
 }
 
@@ -186,10 +186,10 @@ Evaluation evaluated(Question question) {
 
 Explained explain(const Source& source, const Evaluation& evaluation, const Request& request) {
   Variants variants(evaluation, request, source);
-  const std::optional<repair::Repair> mended = repair::repair_of(source, variants, request);
+  const std::optional<repair::Repair> repaired = repair::repair_of(source, variants, request);
   return explanation(
       variants, [&](std::size_t cluster) { return improvements_of(variants, cluster, source.catalogs()); },
-      [&](std::size_t cluster) { return protection_of(variants, cluster); }, &source.catalogs(), mended);
+      [&](std::size_t cluster) { return protection_of(variants, cluster); }, &source.catalogs(), repaired);
 }
 
 Explained against_reference(const Evaluation& evaluation, const Request& request) {

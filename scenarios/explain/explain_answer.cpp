@@ -172,10 +172,10 @@ void add_misses(const analysis::Report& report, analysis::ShortAnswer& answer) {
   for (const analysis::Expectation& line : verdict.missed) answer.alarms.push_back(analysis::miss_said(line));
 }
 
-void add_repair(const repair::Repair& mended, const std::string& currency, analysis::ShortAnswer& answer) {
-  answer.lines.push_back({"Repair", mended.change.what + price_said(mended.change, currency) +
-                                        (mended.still_misses ? "; then the design works, but still misses a requirement" : "; then the design works")});
-  add_settings(mended.change.settings, answer.lines);
+void add_repair(const repair::Repair& repaired, const std::string& currency, analysis::ShortAnswer& answer) {
+  answer.lines.push_back({"Repair", repaired.change.what + price_said(repaired.change, currency) +
+                                        (repaired.still_misses ? "; then the design works, but still misses a requirement" : "; then the design works")});
+  add_settings(repaired.change.settings, answer.lines);
 }
 
 void add_remedy(const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
@@ -197,7 +197,7 @@ analysis::Metrics shares_of(const analysis::Metrics& metrics, const std::string&
 
 analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<std::vector<Improvement>>& improvements,
                                 const std::vector<std::optional<Protection>>& protections, const std::optional<Improvement>& remedy,
-                                const std::optional<repair::Repair>& mended) {
+                                const std::optional<repair::Repair>& repaired) {
   const Scenario& scenario = evaluation.scenario();
   const analysis::Report& report = evaluation.report();
   analysis::ShortAnswer answer;
@@ -206,8 +206,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
   const std::string currency = !scenario.prices ? "" : scenario.costs.currency.empty() ? scenario.prices->currency : scenario.costs.currency;
   answer.alarms = left_out_said(analysis::verdict_of(report).scope.left_out);
   add_misses(report, answer);
-  if (mended)
-    add_repair(*mended, currency, answer);
+  if (repaired)
+    add_repair(*repaired, currency, answer);
   else if (analysis::verdict_of(report.expectations, {}).kind == analysis::DesignVerdict::Kind::missed)
     add_remedy(remedy, currency, answer);
   answer.alarms.insert(answer.alarms.end(), report.alarms.begin(), report.alarms.end());

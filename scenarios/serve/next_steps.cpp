@@ -90,8 +90,8 @@ Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
   const analysis::Report& report = evaluation.report();
   NextSteps found;
   if (!analysis::verdict_of(report).obstacles.empty()) {  // The figures leave obstacles out, so other gains would mean little.
-    if (const auto mended = repair::repair_of(source, variants, request))
-      found.steps.push_back(next_step(mended->change, mended->still_misses ? "works, but still misses a requirement" : "removes the ✗", scenario));
+    if (const auto repaired = repair::repair_of(source, variants, request))
+      found.steps.push_back(next_step(repaired->change, repaired->still_misses ? "works, but still misses a requirement" : "removes the ✗", scenario));
     found.lacks_remedy = found.steps.empty();
     return found;
   }
