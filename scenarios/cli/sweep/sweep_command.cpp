@@ -67,21 +67,33 @@ Exit list_points(const SweepSetup& setup) {
   return exit == Exit::fine ? print(waiting) : exit;
 }
 
+// A solved sweep has no survey, and reading all points of a large one would take as long as solving them.
+std::string designs_said(const SweepSetup& setup, const Survey& survey) {
+  constexpr std::uint64_t most_read = 10'000;
+  const std::uint64_t all = setup.points->space().points();
+  std::uint64_t possible = survey.included;
+  if (setup.method == Sweep::Method::exact) {
+    if (all > most_read) return "at most " + analysis::counted(setup.selected, "designs");
+    for (std::uint64_t point = 0; point < all; ++point) possible += setup.points->at(point) != nullptr ? 1U : 0U;
+  }
+  const std::string designs = analysis::counted(possible, "designs");
+  return possible == all ? designs : fmt::format("{}; the rest of the {} are impossible or excluded", designs, analysis::counted(all, "combinations"));
+}
+
 Exit dry_run(const Arguments& arguments, const SweepSetup& setup, const Survey& survey) {
   const int jobs = arguments.threads();
   Estimate estimate;
+  std::string out;
   try {
+    out = designs_said(setup, survey) + '\n';
     estimate = estimate_work(*setup.points, survey, setup.method);
   } catch (const InvalidPoint& invalid) {
     return refuse_points(arguments, setup, invalid.errors);
   }
-  std::string out = analysis::counted(setup.points->space().points(), "points");
-  if (setup.method != Sweep::Method::exact) out += ", " + analysis::grouped(survey.included) + " of them count";
-  out += "\n" + analysis::counted(estimate.units, "units");
-  if (estimate.replications > 0) out += ", " + analysis::counted(estimate.replications, "replications");
-  out += setup.method == Sweep::Method::adaptive ? " at most, beside solving each point\n" : "\n";
+  if (estimate.replications > 0)
+    out += (setup.method == Sweep::Method::adaptive ? "at most " : "") + analysis::counted(estimate.replications, "replications") + '\n';
   out += "about " + analysis::human_time(estimate.seconds / jobs, 2) + " on " + analysis::counted(static_cast<std::uint64_t>(jobs), "threads") +
-         ", by trying " + analysis::counted(estimate.tried, "units") + "\n";
+         ", estimated from a sample\n";
   return print(out);
 }
 

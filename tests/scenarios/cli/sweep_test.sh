@@ -29,8 +29,10 @@ says err "the axis has no such value; it has 1, 3"
 expect 2 "no such axis" "$NINES" sweep two.yaml --only partitions=2
 says err "no axis is called that"
 expect 0 "how much it is" "$NINES" sweep --full two.yaml --dry-run
-says out "4 points, 3 of them count"
-says out "3 units, 90 replications"
+says out "3 designs; the rest of the 4 combinations are impossible or excluded"
+says out "90 replications"
+expect 0 "how much it is if solved" "$NINES" sweep two.yaml --dry-run --method exact
+says out "3 designs; the rest of the 4 combinations"
 
 # The expectations of the sweep and of its scenario are checked at every point. Annotations point to their lines.
 expect 4 "an expectation that fails" "$NINES" sweep --full two.yaml -q
