@@ -1,5 +1,6 @@
 #include "scenarios/serve/candidates.hpp"
 
+#include <algorithm>
 #include <map>
 #include <memory>
 #include <utility>
@@ -27,6 +28,10 @@ Paper completed_paper(Paper paper, const Decision& decision, const std::vector<N
     if (!one.assumed.empty()) names[analysis::listed(one.assumed)].push_back(one.name);
   for (const auto& [assumed, some] : names)
     paper.alarms.push_back("Assumed for " + analysis::listed(some) + ", because the files do not say it: " + assumed + '.');
+  const auto planned = std::ranges::find_if(candidates, [](const NamedDesign& one) { return !one.growth.empty(); });
+  if (planned != candidates.end()) paper.requirements.push_back({decision.has_one_load ? "Growth" : "Growth for " + planned->name, planned->growth});
+  for (const NamedDesign& one : candidates)
+    if (!one.later_costs.empty()) paper.answers.push_back({"Later", one.name + " costs " + one.later_costs + '.'});
   return paper;
 }
 
@@ -42,7 +47,9 @@ analysis::ShortAnswer answer_of_sides(const std::vector<Side>& sides) {
 Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candidates, const PageMaker& maker) {
   std::vector<Side> sides;
   std::vector<analysis::Subject> subjects;
-  for (const auto& [name, source, assumed] : candidates) {
+  for (const NamedDesign& candidate : candidates) {
+    const std::string& name = candidate.name;
+    const Source& source = candidate.source;
     maker.on_step("Evaluating " + name);
     const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
     const analysis::Report& report = evaluation.report();

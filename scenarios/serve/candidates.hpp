@@ -12,7 +12,8 @@ namespace nines::scenarios::serve {
 struct NamedDesign {
   std::string name;
   Source source;
-  std::vector<std::string> assumed;  // What its import has made up.
+  std::vector<std::string> assumed;     // What its import has made up.
+  std::string growth{}, later_costs{};  // As in the AdvicePage that it comes from. They may be empty.
 };
 
 struct CandidatesPaper {

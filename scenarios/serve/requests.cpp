@@ -245,7 +245,8 @@ class Exchange {
     for (const Json& one : asked_.at("candidates")) {
       auto opened = open_design(one.at("text").get<std::string>(), site_.start);
       if (!opened) return fail(opened.error());
-      all.push_back({one.at("name").get<std::string>(), std::move(opened->source), one.at("assumed").get<std::vector<std::string>>()});
+      all.push_back({one.at("name").get<std::string>(), std::move(opened->source), one.at("assumed").get<std::vector<std::string>>(),
+                     one.value("growth", ""), one.value("later_costs", "")});
     }
     const auto paper = all.empty() ? fail(Place{}, "there is no candidate") : candidates_paper(all, maker());
     if (!paper) return fail(paper.error());
@@ -290,7 +291,12 @@ class Exchange {
     const auto order = site_.read_advice(asked_.at("values").get<std::map<std::string, std::string>>());
     const auto paper = order ? advice_page_of(*order, maker()) : fail(order.error());
     if (!paper) return fail(paper.error());
-    return Json{{"page", paper->page}, {"scenario", paper->scenario}, {"command", order->command + " -o decision.html"}, {"notes", list_of(order->warnings, sentence_json)}};
+    return Json{{"page", paper->page},
+                {"scenario", paper->scenario},
+                {"command", order->command + " -o decision.html"},
+                {"notes", list_of(order->warnings, sentence_json)},
+                {"growth", paper->growth},
+                {"later_costs", paper->later_costs}};
   }
 
   Result<Json> helm() {

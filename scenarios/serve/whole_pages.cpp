@@ -9,6 +9,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/advice_answer.hpp"
+#include "scenarios/advise/plan/plan_words.hpp"
 #include "scenarios/report/evaluated.hpp"
 #include "scenarios/report/page_data.hpp"
 #include "scenarios/report/page_detail.hpp"
@@ -76,7 +77,7 @@ Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& mak
   auto found = source ? all_findings(*source, maker) : fail(source.error().errors);
   if (!found) return fail(found.error());
   found->commands.insert(found->commands.begin(), order.command + " --write " + maker.file);
-  return AdvicePage{analysis::page("report", page_data({*found}, &designs)), advice.scenario};
+  return AdvicePage{analysis::page("report", page_data({*found}, &designs)), advice.scenario, grown_load_said(advice.needs), yearly_bills_line(advice).words};
 }
 
 }  // namespace nines::scenarios

@@ -35,7 +35,8 @@ struct AdviceOrder {
 
 struct AdvicePage {
   std::string page;
-  std::string scenario;  // Of the recommended design, or of the nearest miss.
+  std::string scenario;                 // Of the recommended design, or of the nearest miss.
+  std::string growth{}, later_costs{};  // What the scenario cannot hold of a plan with growth.
 };
 
 Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& maker);

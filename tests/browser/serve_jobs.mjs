@@ -116,6 +116,22 @@ async function own_against_advice(page, user) {
   await shows(page, '.compared tr', /^Cost[^U]* EUR[^U]* EUR/);
 }
 
+async function growth(page, user) {
+  await user.press('Camunda');
+  await user.fill('.sidebar > .fields', {Region: 'eu-central-1', Load: '20,000/day', 'Tasks per instance': '10'});
+  await shows(page, '.tiles .note', /0\.694 needed/);
+  await user.tab('Advise');
+  await user.fill('#advise', {'Growth in a year': '60%'});
+  await user.press('Get advice');
+  await paper_of(page, 'advise');
+  await user.press('Change this design further');
+  await shows(page, '#design .remarks .assumed', /20,000 instances a day now, and 32,000 .* after a year/);
+  await user.tab('Compare');
+  const paper = await paper_of(page, 'compare');
+  await shows(paper, '#paper .required', /20,000 instances a day now, and 32,000 .* after a year/);
+  await shows(paper, '#paper .answers', /Advice costs .* in year 2 and .* in year 3/);
+}
+
 // The brokers meet the target, but cuts between the sites fail more requests than it allows.
 async function three_sites(page, user) {
   await user.paste(own_file('sites.yaml'));
@@ -126,7 +142,7 @@ async function three_sites(page, user) {
   check(!/zone|region|hall/.test((await texts(page, '.failures td, .failures th')).join(' ')), 'a hall has a row next to its site');
 }
 
-for (const job of [three_sites, two_data_centres, helm_values, strimzi, kafka, own_against_advice]) {
+for (const job of [three_sites, two_data_centres, helm_values, strimzi, kafka, own_against_advice, growth]) {
   const page = Object.assign(await open_start(browser, url, {width: 1366, height: 768}), {title_of_test: job.name});
   await job(page, user_of(page));
   await page.close();

@@ -116,7 +116,12 @@ function compare_view() {
     );
   }
   async function update() {
-    const candidates = entrants().map(one => ({name: title_of(one), text: one.text, assumed: still_assumed(one.recipe).map(value => value.words)})),
+    const candidates = entrants().map(one => ({
+        name: title_of(one),
+        text: one.text,
+        assumed: still_assumed(one.recipe).map(value => value.words),
+        ...advised_growth(one.recipe),
+      })),
       wanted = JSON.stringify(candidates);
     if (kept.view !== 'compare' || kept.wanted || is_sharing || candidates.length === 0 || wanted === drawn) return;
     drawn = wanted;

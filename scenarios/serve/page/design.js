@@ -105,15 +105,28 @@ function design_heading(name) {
   return [el('div', {class: 'titled'}, letter, title, name), el('div', {class: 'judged'}, verdict, el('p', {class: 'pinning'}, against, pin)), other_alarms];
 }
 
+/**
+ * A scenario has one load, so the advice that it comes from says how that grows. The later costs hold only for the unchanged design.
+ * @param {Recipe} recipe
+ */
+function advised_growth({text, changes}) {
+  const {scenario, growth, later_costs} = kept.advice ?? {},
+    has_other_load = changes.some(one => /load|hours|peak/i.test(one.field === 'set' ? one.value : one.field));
+  if (!growth || text !== scenario || has_other_load) return {};
+  return changes.length === 0 ? {growth, later_costs} : {growth};
+}
+
 function design_notes() {
   const node = el('div', {class: 'remarks'});
   when('shown', shown => {
     const {imported, changes} = shown.recipe,
+      {growth} = advised_growth(shown.recipe),
       is_new = note => !shown.brief.alarms.some(alarm => alarm.includes(note));
     refill(
       node,
       shown.idle && idle_note(shown.idle),
       incident_note(shown),
+      growth && verbatim('p', {class: 'assumed'}, `${growth} This design has the later load.`),
       imported && folded_notes(imported.notes.filter(is_new), 'your files as they were imported', changes.length === 0),
       folded_notes(shown.notes.filter(note => is_new(note) && !imported?.notes.includes(note)), 'the scenario', shown.shows_notes),
     );

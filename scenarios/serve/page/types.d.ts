@@ -39,7 +39,7 @@ type Kept = {
   drafts: Record<string, string | undefined>;
   fault: {on: string; seconds: number} | null;
   requirements: Values | null;
-  advice: {page: string; scenario: string; requirements: Values} | null;
+  advice: {page: string; scenario: string; requirements: Values; growth?: string; later_costs?: string} | null;
   has_own_requirements: boolean;
   saved: string;
 };
