@@ -20,6 +20,8 @@
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/advise/plan/plan_words.hpp"
+#include "scenarios/advise/plan/preference.hpp"
+#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/reading.hpp"
@@ -356,7 +358,15 @@ bool Adviser::needs_longer_simulation(std::uint64_t design) {
   return found.evaluation.method() == Request::Method::simulate && can_be_settled(lines, verdicts);
 }
 
-// The cheapest design whose full evaluation meets all requirements.
+std::optional<std::uint64_t> Adviser::preferred(const Aim& aim, const Judge::Among& among, std::optional<std::uint64_t>* passed_over) {
+  if (needs_.business.downtime_cost) return judge_.cheapest(aim, among);
+  const std::optional<Preferred> found = preferred_design(choices_, *prices_, judge_, aim, among);
+  if (!found) return std::nullopt;
+  if (passed_over != nullptr) *passed_over = found->cheapest == found->design ? std::nullopt : std::optional(found->cheapest);
+  return found->design;
+}
+
+// The preferred design whose full evaluation meets all requirements.
 std::optional<std::uint64_t> Adviser::search() {
   Aim aim = this->aim();
   aim.rough = Aim::Rough::upper_limit;
@@ -371,7 +381,7 @@ std::optional<std::uint64_t> Adviser::search() {
   };
   refuted_.clear();
   while (refuted_.size() < most_refuted) {
-    const auto design = judge_.cheapest(aim, is_open);
+    const auto design = preferred(aim, is_open, &passed_over_);
     if (!design) break;
     const Confirmation& found = confirm(*design);
     if (found.fits) return design;
@@ -461,6 +471,8 @@ void Adviser::add_reasons(Advice& advice) {
     advice.reasons.push_back(reasons.on_other_storage(choice, *relational));
     advice.alternatives.push_back(std::move(*relational));
   }
+  advice.tiered = with_tiered_storage(choice);
+  if (advice.fits && advice.tiered) advice.alternatives.push_back(tiered_option(*advice.tiered, needs_, offer_));
   add_whole(advice);
   if (hourly_ && advice.fits) add_break_evens(advice);
   const Source source = source_of(needs_, offer_, choice.design, *catalogs_);
@@ -485,6 +497,7 @@ Advice Adviser::advise(Detail detail) {
   advice.currency = offer_.currency;
   advice.designs = choices_.designs();
   advice.fits = choice_.has_value();
+  advice.is_simplest = choice_ && passed_over_;
   if (choice_)
     advice.choice = confirmed(*choice_);
   else

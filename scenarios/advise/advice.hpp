@@ -73,7 +73,7 @@ struct Alternative {
   std::string objection;  // A sentence that says why it is out of the question; empty if it meets all requirements.
   std::string options{};  // As in Reason.
   // Why it is listed. Candidate::index of a `platform`, a `break_even` or a `storage` may be that of another search.
-  enum class Kind : std::uint8_t { location, platform, single, break_even, storage } kind{};
+  enum class Kind : std::uint8_t { location, platform, single, break_even, storage, tiered } kind{};
   bool is_named{};  // By a sentence of the advice.
 };
 
@@ -116,6 +116,8 @@ struct Advice {
   std::string main_cause{};             // Likewise on the failure that fails the most requests, with its remedy.
   std::vector<Claim> claims{};          // The limit of the load comes first.
   std::vector<PlannedYear> plan{};      // Only with growth. It ends with the last year for which a design fits.
+  bool is_simplest{};                   // A slightly cheaper design fits too, but is harder to run.
+  std::optional<Candidate> tiered{};    // The choice with tiered storage, if that saves money or a long rebuild.
 };
 
 // What a result file says about a design space.
@@ -238,6 +240,10 @@ class Adviser {
   std::vector<Candidate> with_smaller_disks_;          // The same of the searches before the disks were enlarged.
   std::vector<Alternative> other_platforms_;
   std::optional<Alternative> with_relational_storage(const Candidate& choice) const;
+  std::optional<Candidate> with_tiered_storage(const Candidate& choice) const;  // Implemented in plan/rebuild.cpp.
+  // Without a cost of downtime, the simplest design of about the lowest price. Otherwise the cheapest one.
+  std::optional<std::uint64_t> preferred(const Aim& aim, const Judge::Among& among, std::optional<std::uint64_t>* passed_over = nullptr);
+  std::optional<std::uint64_t> passed_over_;  // The cheapest design, if the search has preferred a simpler one.
 };
 
 }  // namespace nines::scenarios

@@ -26,6 +26,7 @@
 #include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/plan/plan_words.hpp"
+#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
@@ -229,7 +230,8 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   if (advice.whole && advice.choice->design.installation != nullptr) add_lines(installation_lines(*advice.whole, needs), lines);
   add_lines(product_lines(*advice.choice, needs), lines);
   add_scorecard(advice, figures, answer);
-  analysis::add_line(tiered_storage_line(*advice.choice, needs), lines);
+  analysis::add_line(rebuild_line(advice), lines);
+  analysis::add_line(tiered_storage_line(advice), lines);
   add_users(advice, lines);
   analysis::add_line(disaster_line(advice), lines);
   analysis::add_line(backup_line(advice), lines);

@@ -151,6 +151,7 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
 void Adviser::add_warnings(Advice& advice) {
   const Candidate& choice = advice.choice.value();
   const auto money = [&](double amount) { return analysis::money_said(amount, offer_.currency); };
+  if (!offer_.caveat.empty()) advice.warnings.push_back(offer_.caveat);
   if (advice.whole && !needs_.start && !needs_.business.describes_process()) {
     const auto cost = cost_with_usual_tasks(choice.design);
     advice.warnings.push_back("Each process is assumed to have one task. With ten, Camunda's rule of thumb, " +

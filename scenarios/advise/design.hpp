@@ -66,9 +66,10 @@ struct Design {
   std::shared_ptr<const Installation> installation{};  // Everything but the brokers; null if the design covers only them.
   // Of each broker. Without CPU it has its machine for itself, and without memory it has no limit.
   Resources resources{};
-  std::int64_t state_bytes{};  // Of a partition; 0: the default.
-  double stored_bytes{};       // What that state takes of a disk, with its snapshots.
-  Duration backup_every{0};    // 0: a day.
+  std::int64_t state_bytes{};   // Of a partition; 0: the default.
+  double stored_bytes{};        // What that state takes of a disk, with its snapshots.
+  Duration backup_every{0};     // 0: a day.
+  Duration local_retention{0};  // With tiered storage, how long the disks keep the log. 0: they keep all of it.
 };
 
 bool is_one_machine(const Design& design);  // One broker, with the storage and all programs on its machine.

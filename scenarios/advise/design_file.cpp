@@ -190,6 +190,9 @@ std::string changed(const Needs& needs, const Offer& offer, const Design& design
   if (start.load) settings.push_back(*start.load);
   for (const FileKey& key : downtime_keys(needs.business)) settings.push_back({"operations." + key.name, key.value});
   if (needs.log_retention) settings.push_back({start.cluster + ".footprint.retention", duration_value(*needs.log_retention)});
+  if (design.local_retention > 0s)
+    settings.insert(settings.end(),
+                    {{start.cluster + ".inSync.tiered", "true"}, {start.cluster + ".inSync.localRetention", duration_value(design.local_retention)}});
   if (!start.currency.empty() && offer.currency != start.currency) settings.push_back({"costs.convertTo", offer.currency});
   if (design.replications > 0) settings.push_back({"simulation.replications", std::to_string(design.replications)});
   std::vector<std::string> lines;
@@ -258,7 +261,7 @@ std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, co
 std::vector<FileKey> cost_keys(const Needs& needs, const Offer& offer, const Design& design) {
   std::vector<FileKey> keys;
   if (offer.has_prices && (offer.is_own || offer.currency != "USD")) keys.push_back({"currency", offer.currency});
-  if (offer.is_own && needs.has_pods()) keys.push_back({"kubernetesFee", "false"});
+  if (!offer.has_managed_services && needs.has_pods()) keys.push_back({"kubernetesFee", "false"});
   if (needs.premises.disk_price)
     keys.push_back({"disks", fmt::format("{{{}: {{perGiB: {}}}}}", offer.disk, price_value(*needs.premises.disk_price))});
   keys.push_back(
@@ -296,7 +299,8 @@ std::string broker_zones_value(const Design& design) {
 
 std::string in_sync_value(const Design& design) {
   const char* buffers = design.site.regions.size() > 1 ? ", receiveBuffer: 0B, sendBuffer: 0B" : "";
-  return fmt::format("{{minReplicas: {}{}{}}}", design.copies > 2 ? 2 : 1, buffers, reads_nearby(design) ? ", followerFetching: true" : "");
+  const std::string tiered = design.local_retention > 0s ? ", tiered: true, localRetention: " + duration_value(design.local_retention) : "";
+  return fmt::format("{{minReplicas: {}{}{}{}}}", design.copies > 2 ? 2 : 1, buffers, reads_nearby(design) ? ", followerFetching: true" : "", tiered);
 }
 
 std::string load_value(double per_s, double busy_hours) {

@@ -41,7 +41,7 @@ bool is_listed(const std::vector<std::string>& storages, StorageKind kind) {
 }
 
 bool is_sold_managed(StorageKind kind, const Offer& offer) {
-  return !offer.is_own && (kind == StorageKind::rdbms || (kind == StorageKind::opensearch && offer.cloud == "aws"));
+  return offer.has_managed_services && (kind == StorageKind::rdbms || (kind == StorageKind::opensearch && offer.cloud == "aws"));
 }
 
 // The zone of each node, as the scenario deals them: over the regions first.
@@ -145,7 +145,7 @@ Result<void> check_business(const Needs& needs, const Offer& offer, const Profil
   if (business.storage && !is_listed(profile.support.storages, *business.storage))
     return fail(Place{}, fmt::format("the release {} supports only {} as its storage", needs.profile, analysis::listed(profile.support.storages)));
   if (business.hosting == Hosting::managed && !is_sold_managed(business.storage.value_or(StorageKind::elasticsearch), offer))
-    return fail(Place{}, "prices of a managed storage are known for --storage rdbms in the clouds, and for --storage opensearch on AWS");
+    return fail(Place{}, "prices of a managed storage are known for --storage rdbms on AWS, Azure and Google, and for --storage opensearch on AWS");
   if (!offer.is_own && (needs.runs_on() == Platform::bare_metal))
     return fail(Place{}, "--platform bare-metal needs your own sites and machines: give --sites and --machines, or a file of requirements");
   if (business.busiest_day && business.load && *business.busiest_day < 0.999 * profile_of(needs).per_day)
@@ -238,7 +238,7 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
 
 // The programs with the requests of the release's chart. Kubernetes moves a lost pod; elsewhere, and in several regions, a second process stands by.
 Installation InstallationSizer::without_nodes(const Site& site, Hosting of_log_ins) const {
-  Installation installation{.disk = offer_.disk, .has_own_database = of_log_ins == Hosting::own, .is_in_cloud = !offer_.is_own};
+  Installation installation{.disk = offer_.disk, .has_own_database = of_log_ins == Hosting::own, .is_in_cloud = offer_.has_managed_services};
   const ServiceCatalog* catalog = catalogs_.services_of(cluster_.profile.name);
   if (catalog == nullptr || (needs_.start && needs_.start->has_components)) return installation;
   installation.storage = Store{.kind = storage_for(needs_, cluster_.support, site)};
@@ -354,7 +354,7 @@ void InstallationSizer::join_storage_if_cheaper(const Site& site, Installation& 
 }
 
 Installation InstallationSizer::with_stores(const Site& site, std::optional<Duration> restores_in) const {
-  Installation installation = without_nodes(site, offer_.is_own ? Hosting::own : Hosting::managed);
+  Installation installation = without_nodes(site, offer_.has_managed_services ? Hosting::managed : Hosting::own);
   if (!installation.storage) return installation;
   const StorageKind kind = installation.storage->kind;
   const bool has_optimize = needs_.business.has("optimize"), is_relational = kind == StorageKind::rdbms;

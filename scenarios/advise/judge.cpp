@@ -133,7 +133,10 @@ Judge::Judge(const Choices& choices, const Space& space, std::shared_ptr<PriceLi
       solutions_(std::move(solutions)),
       interrupted_(std::move(interrupted)),
       memory_(std::make_unique<Memory>()) {
-  const std::optional<std::uint64_t> first = prices_->cheapest_valid();
+  // Samples are taken under the failure modes of this design. If they are those of the choice, its confirmation can reuse them.
+  const Among has_usual_zones = [&](std::uint64_t design) { return std::cmp_greater_equal(choices_.site_of(design).zones(), Needs::usual_zones); };
+  std::optional<std::uint64_t> first = prices_->find({.per_s = std::numeric_limits<double>::min()}, has_usual_zones, has_usual_zones);
+  if (!first) first = prices_->cheapest_valid();
   SIM_CHECK(first.has_value(), "at least one design is valid");
   const Evaluation base = rank(scenario(*first));
   memory_->evaluator = Evaluator(base.world(), base.scenario().simulation.seed);
@@ -171,13 +174,15 @@ Evaluation Judge::in_full(const Source& source) const {
   return memory_->evaluator.evaluate(source, {.jobs = jobs_, .interrupted = interrupted_, .earlier = memory_->earlier});
 }
 
+Evaluation Judge::with_usual_disk(std::uint64_t design) const {
+  const std::uint64_t usual = design - design % choices_.disks.size();
+  return rank(scenario(prices_->of(usual).healthy > 0 ? usual : design));
+}
+
 const Evaluation& Judge::of_layout(std::uint64_t design) {
   stop_if_interrupted();
   const std::size_t layout = choices_.layout_index(design);
-  if (!memory_->layouts.contains(layout)) {
-    const std::uint64_t usual = design - design % choices_.disks.size();  // With the default disk type.
-    memory_->layouts.emplace(layout, rank(scenario(prices_->of(usual).healthy > 0 ? usual : design)));
-  }
+  if (!memory_->layouts.contains(layout)) memory_->layouts.emplace(layout, with_usual_disk(design));
   return memory_->layouts.at(layout);
 }
 
@@ -197,8 +202,10 @@ Availability Judge::solve(const Scenario& scenario) const { return availability_
 
 const Availability& Judge::availability(std::uint64_t design) {
   const std::size_t layout = choices_.layout_index(design);
-  if (!solutions_.contains(layout)) solutions_.emplace(layout, availability_of(of_layout(design)));
-  return solutions_.at(layout);
+  if (solutions_.contains(layout)) return solutions_.at(layout);
+  // The first design of a layout to get this far is the likeliest to be chosen, and its confirmation then continues these samples.
+  memory_->layouts.insert_or_assign(layout, with_usual_disk(design));
+  return solutions_.emplace(layout, availability_of(of_layout(design))).first->second;
 }
 
 double Judge::always_carried(std::uint64_t design) {

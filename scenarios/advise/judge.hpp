@@ -107,6 +107,7 @@ class Judge {
 
   Evaluation rank(Scenario scenario) const;
   Evaluation in_full(const Source& source) const;
+  Evaluation with_usual_disk(std::uint64_t design) const;
   const Evaluation& of_layout(std::uint64_t design);
   Availability availability_of(const Evaluation& evaluation) const;
   void stop_if_interrupted() const;

@@ -80,7 +80,9 @@ class Layouts {
     const bool grows_with_load = needs.business.covers_whole() && measured.running == 0;
     while (grows_with_load && end_ > first_ + 2 && sizes[end_ - 2] * measured.weakest_per_s > 2 * capacity) --end_;
     const double for_load = measured.partition_per_s > 0 ? capacity / measured.partition_per_s : 1;
-    needed_partitions_ = std::min<double>(most_partitions, std::max(for_load, measured.running * measured.payload_bytes / payload_of_a_partition));
+    const double for_state = measured.running * measured.payload_bytes / payload_of_a_partition;
+    const double for_consumers = needs.start ? 0 : needs.load() * command_bytes_of(needs) / most_partition_bytes_per_s;
+    needed_partitions_ = std::min<double>(most_partitions, std::max({for_load, for_state, for_consumers - 1e-9}));
   }
 
   std::vector<Arrangement> take() { return std::move(all_); }

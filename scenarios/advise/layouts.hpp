@@ -15,6 +15,9 @@ inline constexpr int least_disk_gib = 32;
 inline constexpr int most_disk_gib = 16'384;  // Several types of network disks are no larger.
 
 // What a small cluster carries on the strongest machine type, and how much it stores.
+// Assumption: one consumer reads at most so much, and each partition of a topic has only one consumer in a group.
+inline constexpr double most_partition_bytes_per_s = 10e6;
+
 struct Measured {
   bool has_partitions = true;
   double broker_per_s = 0;                                         // Commands a second for each broker, with enough partitions.

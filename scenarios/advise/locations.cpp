@@ -82,7 +82,8 @@ std::vector<Site> cloud_sites(const Needs& needs, const Offer& offer, const Cata
   if (others.size() >= 2) sites.push_back({.regions = {region_of(*home, 1), region_of(*others[0], 1), region_of(*others[1], 1)}});
   for (Site& site : sites) {
     site.fallback_site = region_for_backups(site, needs, *book, *home);
-    if (site.fallback_site.empty() && !needs.business.data_in.empty()) site.fallback = Site::Fallback::local_backups;
+    const bool has_no_other = !needs.business.data_in.empty() || site.regions.size() == book->regions.size();
+    if (site.fallback_site.empty() && has_no_other) site.fallback = Site::Fallback::local_backups;
   }
   return sites;
 }
@@ -193,8 +194,15 @@ Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& cat
     if (std::find(known.begin(), known.end(), name) == known.end())
       return fail(Place{}, offer.title + " has no region '" + name.substr(0, 80) + "'" + did_you_mean(name, known));
   }
-  if (static_cast<std::size_t>(needs.least_zones()) > offer.zones.size() && !needs.start) return fail(Place{}, too_few_zones(needs, offer, catalogs));
-  return settle_area(needs, offer, *book);
+  if (auto settled = settle_area(needs, offer, *book); !settled) return settled;
+  const auto zones = static_cast<std::size_t>(needs.least_zones());
+  if (zones <= offer.zones.size() || needs.start) return {};
+  // Three regions are three zones too. They are the only way in a cloud whose regions have one zone each.
+  const cost::Region* home = cost::find_region(*book, offer.region);
+  if (home != nullptr && needs.regions.empty() && cost::nearest_region(*book, offer.region, zones) == nullptr)
+    for (const cost::Region* other : other_regions(needs, *book, *home)) needs.regions.push_back(other->name);
+  if (zones <= most_useful_zones && needs.regions.size() >= 2) return {};
+  return fail(Place{}, too_few_zones(needs, offer, catalogs));
 }
 
 }  // namespace nines::scenarios

@@ -21,10 +21,16 @@ struct Cloud {
   const char* title;
   const char* disk;
   const char* distances;
+  bool has_managed_services = true;
+  const char* caveat = "";
 };
-// Round trips between Google's regions are estimated from their coordinates. Within a region, those of AWS are close enough.
-constexpr std::array<Cloud, 3> clouds{
-    {{"aws", "AWS", "gp3", "aws"}, {"azure", "Azure", "premium-ssd-v2", "azure"}, {"gcp", "Google Cloud", "pd-ssd", "aws"}}};
+// Round trips between the regions of Google and of Hetzner are estimated from their coordinates. Within a region, those of AWS are close enough.
+constexpr std::array<Cloud, 4> clouds{{{"aws", "AWS", "gp3", "aws"},
+                                       {"azure", "Azure", "premium-ssd-v2", "azure"},
+                                       {"gcp", "Google Cloud", "pd-ssd", "aws"},
+                                       {"hetzner", "Hetzner", "volume", "aws", false,
+                                        "Hetzner's prices are those of 2024 or assumed, and it raised them in April 2026. Its failure rates are "
+                                        "assumed to be those of the large clouds."}}};
 
 const Cloud* cloud_named(std::string_view name) {
   const auto found = std::find_if(clouds.begin(), clouds.end(), [&](const Cloud& cloud) { return name == cloud.name; });
@@ -142,7 +148,9 @@ Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, cons
               .zones = zones_of(book, region),
               .currency = book.currency,
               .disk = cloud->disk,
-              .distances = cloud->distances};
+              .distances = cloud->distances,
+              .has_managed_services = cloud->has_managed_services,
+              .caveat = cloud->caveat};
   if (const cost::Region* known = cost::find_region(book, region)) offer.city = known->city;
   offer.disks = disks_of(book, region, catalogs, offer.disk);
   std::vector<MachineOffer> here, elsewhere;  // Types with a price from another region may not be sold in this one.

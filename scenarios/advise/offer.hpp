@@ -23,13 +23,15 @@ struct Offer {
   bool is_own{};                        // It is not one of the clouds: `cloud` names another price catalogue, or "none".
   std::vector<double> prices{};         // Of each machine for a month, only to compare them. Where a price is unknown, these are their cores.
   std::string city{};                   // Of the region; may be empty.
+  bool has_managed_services{};          // The cloud sells Kubernetes, PostgreSQL and NAT gateways.
+  std::string caveat{};                 // What every advice for this cloud must say; usually empty.
 };
 
 struct Needs;
 
 bool is_arm(const std::string& machine_type);  // Recognises the Arm types of AWS, Azure and Google.
 
-std::vector<std::string> cloud_names();                                                   // "aws", "azure", "gcp"
+std::vector<std::string> cloud_names();                                                   // "aws", "azure", ...
 std::vector<std::string> regions_of(const Catalogs& catalogs, const std::string& cloud);  // Sorted. Empty for an unknown cloud.
 
 // An unknown cloud or region is an error that suggests the nearest name. A region may be named by its city. If `cloud` is empty, the

@@ -9,7 +9,6 @@
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/layouts.hpp"
-#include "scenarios/run/bill/bill_of.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/kafka/topics.hpp"
@@ -64,26 +63,6 @@ std::vector<std::string> recommended_among(std::vector<std::string> types, const
   return large.empty() ? types : large;
 }
 
-analysis::AnswerLine tiered_storage_line(const Candidate& choice, const Needs& needs) {
-  constexpr double worth_a_line = 0.9;  // Of the cost without it.
-  if (choice.evaluation == nullptr) return {};
-  Scenario scenario = choice.evaluation->scenario();
-  Cluster& cluster = scenario.clusters[needs.start ? needs.start->index : 0];
-  const std::optional<Cluster> tiered = with_tiered_storage(cluster, 24h);
-  if (!tiered || mean_retained_s(cluster) <= 0) return {};
-  const double gib = std::ceil(choice.design.disk_gib * mean_retained_s(*tiered) / mean_retained_s(cluster));
-  cluster = *tiered;
-  for (NodePool& pool : scenario.topology.pools)
-    if (std::ranges::count(cluster.pools, pool.name) > 0) pool.disk.size_bytes = std::llround(gib * 0x1p30);
-  const Result<Priced> priced = bill_of(scenario);
-  if (!priced || !priced->missing.empty()) return {};
-  const double month = cost::value_of(cost::total(priced->bill).value().micros);
-  if (month > worth_a_line * choice.figures.cost) return {};
-  return {"Tiered",
-          fmt::format("{} a month with tiered storage and one day on disks of {} GiB: set remote.storage.enable=true and local.retention.ms=86400000",
-                      analysis::money_said(month, priced->bill.currency), analysis::grouped(static_cast<std::uint64_t>(gib)))};
-}
-
 std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs) {
   if (choice.evaluation == nullptr) return {};
   const Scenario& scenario = choice.evaluation->scenario();
@@ -93,8 +72,11 @@ std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs) {
     if (line) lines.push_back(*line);
   const Product& product = product_of(cluster);
   if (product.has_topics() && !needs.start)
-    lines.push_back({"Partitions",
-                     fmt::format("{} sustain the load. They are not sized for your consumers, of which a group can use at most one for each.", cluster.partitions)});
+    lines.push_back(
+        {"Partitions",
+         fmt::format(
+             "Each of the {0} partitions takes at most {1} of the usual load, which is an assumed limit. A group can use up to {0} consumers.",
+             cluster.partitions, analysis::carried_said(most_partition_bytes_per_s, 1))});
   if (cluster.brokers > cluster.replication && product.placement == PlacementRule::across_zones && !product.zone_setting.empty())
     lines.push_back({"Placement", "replicas must be in different zones: " + product.zone_setting});
   return lines;

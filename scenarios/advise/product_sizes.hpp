@@ -4,7 +4,6 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/short_answer.hpp"
 #include "scenarios/advise/advice.hpp"
 
 namespace nines::scenarios {
@@ -18,7 +17,5 @@ std::vector<std::string> recommended_among(std::vector<std::string> types, const
 
 // What the vendor recommends, what the retention needs of the disks, and how to get the placement. Only those that apply to the product.
 std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs);
-// What the same brokers cost with tiered storage. It has no words unless that saves a tenth.
-analysis::AnswerLine tiered_storage_line(const Candidate& choice, const Needs& needs);
 
 }  // namespace nines::scenarios

@@ -17,10 +17,13 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
+#include "scenarios/advise/plan/preference.hpp"
+#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/explain/variants.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
@@ -43,6 +46,7 @@ bool is_measurable(const Candidate& a, const Candidate& b) {
 
 // Solutions are known to about one percent, simulations less well.
 constexpr double least_difference = 0.02;
+constexpr double notable_gain = 0.05;  // A step that saves less of the failed requests is not worth a line.
 
 // 1: fewer commands fail with `to` than with `from`. -1: more do. 0: the difference is too small to tell.
 int order_by_requests(const Candidate& from, const Candidate& to) {
@@ -75,7 +79,8 @@ std::string changed_parts(const Design& from, const Design& to, const Product& p
   if (from.installation == nullptr || to.installation == nullptr || !from.installation->storage || !to.installation->storage)
     return analysis::listed(parts);
   const Store &before = *from.installation->storage, &now = *to.installation->storage;
-  if (before.kind != now.kind || before.nodes != now.nodes) parts.push_back(fmt::format("{} nodes of {}", now.nodes, storage_called(now)));
+  if (before.kind != now.kind || before.nodes != now.nodes)
+    parts.push_back(analysis::number_of(static_cast<std::size_t>(now.nodes), "node", "nodes") + " of " + storage_called(now));
   if (from.installation->shares_machines() != to.installation->shares_machines())
     parts.push_back(fmt::format("{} on {}", storage_called(now), to.installation->shares_machines() ? "the brokers' machines" : "machines of its own"));
   if (from.installation->machine.empty() != to.installation->machine.empty() || from.installation->has_programs_on_storage != to.installation->has_programs_on_storage)
@@ -104,7 +109,7 @@ std::string unsearched_said(const Design& design, const Needs& needs) {
   const Product& product = product_of(needs);
   std::vector<std::string> all{"disk sizes", "backups"};
   if (design.installation != nullptr) all.insert(all.end(), {"each program's replicas and resources", "the storage's disk type", "managed services"});
-  if (product.has_topics()) all.emplace_back("tiered storage");
+  if (product.has_topics()) all.emplace_back("fewer brokers with tiered storage");
   if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
   if (!needs.has_own_sites()) all.emplace_back("discounts");
   return analysis::capitalized(analysis::listed(all)) + '.';
@@ -131,9 +136,17 @@ std::string Reasons::changes_said(const Candidate& from, const Candidate& to, co
 std::string Reasons::money(double amount) const { return analysis::money_said(amount, adviser_.offer_.currency); }
 
 std::optional<Candidate> Reasons::cheapest(const Aim& aim, const Judge::Among& among) {
-  const auto found =
-      adviser_.judge_.cheapest(aim, [&](std::uint64_t design) { return adviser_.is_included(design) && among(design) && adviser_.is_sound(design); });
+  const auto found = adviser_.judge_.cheapest(aim, sound_among(among));
   return found ? std::optional(adviser_.option(*found)) : std::nullopt;
+}
+
+std::optional<Candidate> Reasons::preferred(const Aim& aim, const Judge::Among& among) {
+  const auto found = adviser_.preferred(aim, sound_among(among));
+  return found ? std::optional(adviser_.option(*found)) : std::nullopt;
+}
+
+Judge::Among Reasons::sound_among(const Judge::Among& among) const {
+  return [this, &among](std::uint64_t design) { return adviser_.is_included(design) && among(design) && adviser_.is_sound(design); };
 }
 
 // Draws the failure rates for both designs, and returns the words that follow their difference in downtime.
@@ -205,24 +218,28 @@ std::string Reasons::options_for(const Candidate& other) const {
   return adviser_.hourly_ ? options + size_options(other.design, needs) : options;
 }
 
-// The --only options that exclude all cheaper designs at the same site that might meet the requirements.
+// The --only options that exclude all designs at the same site that the search might prefer.
 std::string Reasons::restrictions_for(const Candidate& other) const {
   const Design& own = other.design;
-  std::vector<Design> rivals;
-  const auto is_rival = [&](std::uint64_t design) {
-    if (adviser_.hourly_ && adviser_.choices_.layout_index(design) != adviser_.choices_.layout_index(other.index))
-      return false;  // See size_options().
-    return adviser_.choices_.site_of(design) == own.site && adviser_.is_included(design) && adviser_.is_sound(design);
+  const Choices& all = adviser_.choices_;
+  const double most = (adviser_.hourly_ ? 1 : 1 + price_of_simplicity) * other.figures.cost;
+  if (!std::isfinite(most)) return {};
+  std::vector<std::string> only;
+  const auto has_rival_without = [&](const std::string& property) {
+    const auto is_left = [&](std::uint64_t index) {
+      if (adviser_.hourly_ && all.layout_index(index) != all.layout_index(other.index)) return false;  // See size_options().
+      if (all.site_of(index) != own.site || !adviser_.is_included(index)) return false;
+      const Design design = all.design(index);
+      const auto has = [&](const std::string& one) { return matches(design, one); };
+      return !has(property) && std::ranges::all_of(only, has) && adviser_.is_sound(index);
+    };
+    const auto wins = [&](std::uint64_t index) { return adviser_.prices_->of(index).cost < other.figures.cost || is_simpler(all, index, other.index); };
+    return adviser_.prices_->find({.cost = most, .per_s = adviser_.needs_.least_capacity()}, is_left, wins).has_value();
   };
-  if (std::isfinite(other.figures.cost))
-    adviser_.prices_->find({.cost = other.figures.cost, .per_s = adviser_.needs_.least_capacity()}, is_rival, [&](std::uint64_t design) {
-      if (adviser_.prices_->of(design).cost < other.figures.cost) rivals.push_back(adviser_.choices_.design(design));
-      return false;
-    });
   std::string options;
   for (const std::string& property : {"machine=" + own.machine, fmt::format("brokers={}", own.brokers), fmt::format("replicas={}", own.copies),
                                       fmt::format("partitions={}", own.partitions), "disk=" + own.disk})
-    if (std::erase_if(rivals, [&](const Design& rival) { return !matches(rival, property); }) > 0) options += " --only " + property;
+    if (has_rival_without(property)) options += " --only " + only.emplace_back(property);
   return options;
 }
 
@@ -242,8 +259,23 @@ std::optional<OptionRow> Reasons::row_for(const Candidate& choice, const Candida
   return OptionRow{std::move(title), other.figures.cost, other.down_minutes, other.failed_minutes, adviser_.verdict_at(other.index), std::move(own)};
 }
 
+void Reasons::add_passed_over(const Candidate& choice, std::vector<Reason>& reasons) {
+  const Candidate other = adviser_.option(adviser_.passed_over_.value());
+  const int machines = machines_of(other.design), advised = machines_of(choice.design);
+  const std::string drawback = machines > advised ? fmt::format("needs {} machines instead of {}", machines, advised)
+                                                  : product_of(adviser_.needs_).words.say("spreads its {broker}s unevenly");
+  std::string options = restrictions_for(other);
+  // Designs that differ only in what shares their machines have the same properties, so only their price tells them apart.
+  if (other.design.brokers == choice.design.brokers && other.design.machine == choice.design.machine) options.clear();
+  reasons.push_back({"Cheaper?",
+                     fmt::format("Slightly: another design saves {} a month, but {}.{}", money(choice.figures.cost - other.figures.cost), drawback,
+                                 changes_said(choice, other, adviser_.needs_)),
+                     options, cost_of(other)});
+}
+
 void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons) {
   if (!std::isfinite(choice.figures.cost)) return;
+  if (adviser_.passed_over_) return add_passed_over(choice, reasons);
   Aim aim = usual_aim();
   aim.uptime = aim.promise = 0;
   const auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.is_allowed(design); });
@@ -299,15 +331,18 @@ bool Reasons::add_larger_disks(const Candidate& choice, std::vector<Reason>& rea
 
 std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vector<Reason>& reasons) {
   if (add_larger_disks(choice, reasons)) return std::nullopt;
-  constexpr double better = 0.95;  // A step that saves less of the failed commands is not worth a line.
   Aim aim = usual_aim();
-  aim.succeeded = 1 - better * choice.failed_minutes / minutes_a_year;
+  aim.succeeded = 1 - (1 - notable_gain) * choice.failed_minutes / minutes_a_year;
   const Judge::Among is_near = near_in_size(choice);
   const auto is_rival = [&](std::uint64_t design) {
     const Choices& all = adviser_.choices_;
-    return all.layout_index(design) != all.layout_index(choice.index) && all.site_of(design).unsupported.empty() && is_near(design);
+    const Arrangement &layout = all.layout_of(design), &own = all.layout_of(choice.index);
+    // More brokers or partitions with the same replicas fail more often, and each failure hits fewer requests.
+    const bool is_only_larger = adviser_.judge_.family_of(design) == adviser_.judge_.family_of(choice.index) && layout.brokers >= own.brokers &&
+                                layout.partitions >= own.partitions;
+    return !is_only_larger && std::cmp_greater_equal(all.site_of(design).zones(), adviser_.needs_.least_zones()) && is_near(design);
   };
-  auto other = cheapest(aim, is_rival);
+  auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.site_of(design).unsupported.empty() && is_rival(design); });
   if (other && order_by_requests(choice, *other) <= 0) {
     reasons.push_back({"Better?", "Not measurably: the failed requests of the next candidate are within the uncertainty of this one."});
     return std::nullopt;
@@ -317,10 +352,10 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
                        "In failed requests, yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) +
                            '.' + changes_said(choice, *other, adviser_.needs_),
                        options_for(*other) + restrictions_for(*other), cost_of(*other), row_for(choice, *other, size_said(other->design, adviser_.needs_))});
-  else if (const auto unsupported = cheapest(aim, is_near))
+  else if (const auto unsupported = cheapest(aim, is_rival))
     reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
   else
-    reasons.push_back({"Better?", "No design that meets the requirements lets 5 % fewer requests fail."});
+    reasons.push_back({"Better?", "No searched design that meets the requirements lets 5 % fewer requests fail."});
   return other;
 }
 
@@ -341,7 +376,7 @@ const std::optional<Reasons::Elsewhere>& Reasons::cheapest_at(std::size_t site) 
   if (has_too_few_zones || adviser_.needs_.plans_recovery()) aim.carries = Aim::Carries::often_enough;
   if (has_too_few_zones && must_survive_zone(adviser_.needs_))
     std::erase_if(aim.lines, [](const Expectation& line) { return line.metric == zone_outage_metric; });
-  std::optional<Candidate> other = cheapest(aim, among);
+  std::optional<Candidate> other = preferred(aim, among);
   const bool is_enough = other.has_value();
   aim.carries = Aim::Carries::always;
   if (!other && std::erase_if(aim.lines, is_on_recovery) > 0) other = cheapest(aim, among);
@@ -476,18 +511,50 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   reasons.push_back({"Larger machines?", words + '.'});
 }
 
+// Only the size of the cluster and its machines change, so formulas are enough.
+void Reasons::add_faster_rebuild(const Candidate& choice, std::vector<Reason>& reasons) {
+  const Choices& all = adviser_.choices_;
+  if (rebuild_time(*choice.evaluation, all.cluster) <= working_day || !std::isfinite(choice.figures.cost)) return;
+  const Arrangement& own = all.layout_of(choice.index);
+  const auto is_usual = [&](std::uint64_t design) {
+    const Arrangement& layout = all.layout_of(design);
+    return layout.site == own.site && layout.copies == own.copies && layout.partitions == layout.brokers &&
+           design % all.disks.size() == choice.index % all.disks.size() && fills_zones_evenly(all.design(design)) && adviser_.is_allowed(design);
+  };
+  Duration time{0};
+  const auto found = adviser_.prices_->find({.per_s = adviser_.needs_.least_capacity()}, is_usual, [&](std::uint64_t design) {
+    time = rebuild_time(adviser_.judge_.rank(adviser_.judge_.scenario(design)), all.cluster);
+    return time <= working_day;
+  });
+  if (!found) return;
+  const Design design = all.design(*found);
+  const double cost = adviser_.prices_->of(*found).cost;
+  reasons.push_back({"Faster rebuild?",
+                     fmt::format("With {} of type {}, a rebuild takes {}. They cost {} a month more.",
+                                 product_of(adviser_.needs_).words.brokers(static_cast<std::size_t>(design.brokers)), design.machine,
+                                 analysis::time_said(seconds(time)), money(cost - choice.figures.cost)),
+                     cost > adviser_.aim().cost ? "" : fmt::format(" --only brokers={} --only machine={}", design.brokers, design.machine), cost});
+}
+
 void Reasons::add_platform(const Candidate& choice, std::vector<Reason>& reasons) {
   if (adviser_.needs_.start || adviser_.needs_.has_own_sites() || !adviser_.needs_.platforms.empty()) return;
   Needs needs = adviser_.needs_;
   const bool is_on_kubernetes = needs.has_pods();
   needs.platform = is_on_kubernetes ? Platform::vm : Platform::kubernetes;
   if (choice.design.installation != nullptr) return;  // Its programs would need other machines.
-  const Candidate other = adviser_.variant(choice.index, needs);
+  // The platform changes how long a lost broker stays away, but not the elections. So formulas are enough, unless they show a difference.
+  const Evaluation calculated = adviser_.judge_.rank(source_of(needs, adviser_.offer_, choice.design, *adviser_.catalogs_).scenario());
+  const double before = calculated_failures(*choice.evaluation, 0), after = calculated_failures(calculated, 0);
+  const double more = calculated.price().value_or(0) - choice.evaluation->price().value_or(0);
+  const std::string price = std::fabs(more) < 1 ? ""
+                            : more > 0          ? "costs " + money(more) + " a month more and "
+                                                : "saves " + money(-more) + " a month and ";
+  const bool is_alike = std::fabs(after - before) <= notable_gain * before;
+  const std::string effect = is_alike ? price + "lets about as many requests fail" : difference(choice, adviser_.variant(choice.index, needs));
   // Camunda's reference architecture gives these two criteria.
   reasons.push_back({is_on_kubernetes ? "No Kubernetes?" : "Kubernetes?",
-                     sentence(difference(choice, other)) +
-                         (is_on_kubernetes ? " Your team then runs the machines itself, which suits those who need control over them."
-                                           : " It suits teams that know how to run containers.")});
+                     sentence(effect) + (is_on_kubernetes ? " Your team then runs the machines itself, which suits those who need control over them."
+                                                          : " It suits teams that know how to run containers.")});
 }
 
 void Reasons::add_reserved(const Candidate& choice, std::vector<Reason>& reasons) {
@@ -513,6 +580,7 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
   add_sites(choice, better, reasons);
   add_copies(choice, reasons);
   add_machines(choice, reasons);
+  add_faster_rebuild(choice, reasons);
   add_platform(choice, reasons);
   add_reserved(choice, reasons);
   return reasons;

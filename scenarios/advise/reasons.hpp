@@ -31,6 +31,8 @@ class Reasons {
 
  private:
   std::optional<Candidate> cheapest(const Aim& aim, const Judge::Among& among);
+  std::optional<Candidate> preferred(const Aim& aim, const Judge::Among& among);
+  Judge::Among sound_among(const Judge::Among& among) const;  // It refers to its argument.
   std::string difference(const Candidate& from, const Candidate& to, Number number = Number::one);
   std::string rank(const Candidate& from, const Candidate& to);
   std::string money(double amount) const;
@@ -46,6 +48,7 @@ class Reasons {
   static std::string changes_said(const Candidate& from, const Candidate& to, const Needs& needs);
 
   std::optional<OptionRow> row_for(const Candidate& choice, const Candidate& other, std::string title);
+  void add_passed_over(const Candidate& choice, std::vector<Reason>& reasons);
   void add_cheaper(const Candidate& choice, std::vector<Reason>& reasons);
   struct Elsewhere {
     Candidate candidate;
@@ -60,6 +63,7 @@ class Reasons {
   void add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons);
   void add_copies(const Candidate& choice, std::vector<Reason>& reasons);
   void add_machines(const Candidate& choice, std::vector<Reason>& reasons);
+  void add_faster_rebuild(const Candidate& choice, std::vector<Reason>& reasons);
   void add_platform(const Candidate& choice, std::vector<Reason>& reasons);
   void add_reserved(const Candidate& choice, std::vector<Reason>& reasons);
 

@@ -97,7 +97,9 @@ void take_pools(const Scenario& scenario, const Cluster& cluster, Start& start) 
 // The machines to choose from, unless they are those of a cloud: the pool's own, and those that the scenario defines.
 std::vector<OwnMachine> machines_of(const Scenario& scenario, const NodePool& pool) {
   const std::vector<std::string> names = cloud_names();
-  const bool is_in_cloud = std::find(names.begin(), names.end(), scenario.catalogs.prices) != names.end();
+  // If the prices hold in any region, the scenario may call its regions as it likes.
+  const auto is_regional = [](const auto& machine) { return !machine.region.empty(); };
+  const bool is_in_cloud = std::ranges::count(names, scenario.catalogs.prices) > 0 && std::ranges::any_of(scenario.prices->machines, is_regional);
   if (is_in_cloud && !pool.has_own_size && find_own_machine(scenario.topology, pool.type) == nullptr) return {};
   std::vector<OwnMachine> machines{{pool.machine, pool.month}};
   machines.front().type.name = pool.type.empty() ? "own" : pool.type;

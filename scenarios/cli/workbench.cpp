@@ -33,7 +33,7 @@ struct AskedOption {
 };
 constexpr AskedOption asked_options[] = {
     {"profile", "", "Product", "", "The product and its release", newest_camunda},
-    {"place", "", "Where it runs", "", "The clouds are AWS, Azure and Google", "cloud"},
+    {"place", "", "Where it runs", "", "The clouds are AWS, Azure, Google and Hetzner", "cloud"},
     {"region", "cloud", "Region or city", "frankfurt", "A region of a cloud, such as eu-central-1, or its city", "frankfurt"},
     {"data-in", "cloud", "Data must stay in", "germany", "The EU or a country. It applies to backups too"},
     {"sites", "own", "Data centres", "berlin, hamburg", "Up to three names. To go on working without one of them, also give RPO and RTO"},

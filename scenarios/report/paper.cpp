@@ -55,6 +55,7 @@ PaperColumn paper_column(const PaperOption& option, const analysis::PlaceWords& 
 }
 
 Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
+  if (!option.departure.empty()) return {"meets your requirements", option.departure};
   const double slow_s = option.verdict.scope.clients_take_s;
   std::string caveat = analysis::requests_caveat(option.verdict);
   if (caveat.empty() && slow_s > 0) caveat = "some clients need " + analysis::time_said(slow_s);

@@ -75,6 +75,7 @@ struct PaperOption {
   std::string objection{};            // If the verdict's own words do not say why it is ruled out.
   std::string break_even{}, lever{};  // Only of the first option. They may be empty.
   std::optional<double> promise{};    // The service level that the user wants.
+  std::string departure{};            // How it departs from the recommended layout, if that is all that speaks against it.
 };
 
 inline constexpr std::size_t most_paper_options = 5;  // More columns do not fit on A4.

@@ -23,6 +23,7 @@
 #include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/plan/plan_words.hpp"
+#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/paper_answers.hpp"
@@ -46,7 +47,11 @@ PaperOption alternative_option(const Alternative& alternative, const Needs& need
   PaperOption option = option_without_figures(alternative.title, alternative.candidate, needs);
   option.metrics = scorecard_metrics(alternative.candidate, needs);
   option.verdict = as_required(alternative.candidate.verdict);
-  option.objection = alternative.objection;
+  option.departure = layout_departure_said(alternative.candidate, needs);
+  if (option.departure.empty())
+    option.objection = alternative.objection;
+  else
+    option.verdict = without_misses(option.verdict);
   return option;
 }
 
@@ -172,7 +177,7 @@ void add_outlook(const Advice& advice, Paper& paper) {
   const std::string gives_up = choice_gives_up(advice);
   const std::vector<Paper::Line> next = lines_of({yearly_bills_line(advice), next_step_line(advice)});
   paper.answers.insert(paper.answers.begin() + (paper.answers.empty() ? 0 : 1), next.begin(), next.end());
-  std::ranges::copy(lines_of({platforms_line(advice), assumed_costs_line(advice), backup_line(advice), {"Main cause", advice.main_cause}}),
+  std::ranges::copy(lines_of({platforms_line(advice), assumed_costs_line(advice), rebuild_line(advice), backup_line(advice), {"Main cause", advice.main_cause}}),
                     std::back_inserter(paper.answers));
   std::ranges::copy(lines_of(year_lines(advice)), std::back_inserter(paper.sizes));
   std::ranges::copy(lines_of({reserves_line(advice), library_line(advice), {gives_up_figure, gives_up.empty() ? "" : "it is " + gives_up}}),

@@ -46,10 +46,19 @@ std::vector<Paper::Line> place_lines(const Picture& picture) {
     lines.push_back({place, analysis::listed(names)});
   };
   for (const Picture::Zone& zone : picture.zones) add(zone.name, zone.parts);
-  add(picture.second_region, picture.second_parts);
-  lines.insert(lines.end(),
-               {{"In each broker", analysis::listed(picture.embedded)}, {"Run by others", analysis::listed(picture.external)}, {"Backups", picture.backups}});
+  std::vector<std::string> elsewhere;
+  for (const Picture::Part& part : picture.second_parts) elsewhere.push_back(part.name + '.');
+  if (!elsewhere.empty()) lines.push_back({picture.second_region, fmt::format("{}", fmt::join(elsewhere, " "))});
   std::erase_if(lines, [](const Paper::Line& line) { return line.words.empty(); });
+  return lines;
+}
+
+std::vector<Paper::Line> part_lines(const Paper& paper) {
+  const Picture& picture = paper.picture;
+  std::vector<Paper::Line> lines{
+      {"In each broker", analysis::listed(picture.embedded)}, {"Run by others", analysis::listed(picture.external)}, {"Backups", picture.backups}};
+  std::erase_if(lines, [](const Paper::Line& line) { return line.words.empty(); });
+  lines.insert(lines.end(), paper.sizes.begin(), paper.sizes.end());
   return lines;
 }
 
@@ -83,18 +92,21 @@ std::string markdown(const Paper& paper) {
     board.headline.clear();
     out += markdown(board);
   }
-  out += bullets(paper.answers);
+  out += under_heading("Where it runs", bullets(place_lines(paper.picture)));
+  out += under_heading("Key facts", bullets(paper.answers));
   out += under_heading("Requirements", bullets(paper.requirements));
-  out += under_heading(paper.options.size() > 1 ? "Options" : "The design", options_markdown(paper.options, paper.figures));
-  out += under_heading(paper.losses_title, options_markdown(paper.options, paper.losses));
   out += under_heading("Ways out", bullets(paper.ways_out));
-  for (const std::string& note : paper.notes) out += paragraph("Note: " + note);
-  std::vector<Paper::Line> installation = place_lines(paper.picture);
-  installation.insert(installation.end(), paper.sizes.begin(), paper.sizes.end());
-  out += under_heading("The installation: " + paper.options.front(), bullets(installation));
+
+  out += "## " + escaped("The installation: " + paper.options.front()) + "\n\n";
+  out += bullets(part_lines(paper));
   out += under_heading("The bill of a month", bill_markdown(paper.bill));
   out += under_heading("What users can do", functions_markdown(paper.picture));
-  return out + under_heading("Assumptions and methods", bullets(paper.assumptions));
+  out += under_heading("Assumptions and methods", bullets(paper.assumptions));
+
+  out += "## All figures\n\n" + options_markdown(paper.options, paper.figures);
+  out += under_heading(paper.losses_title, options_markdown(paper.options, paper.losses));
+  for (const std::string& note : paper.notes) out += paragraph("Note: " + note);
+  return out;
 }
 
 std::string markdown_after_paper(const std::string& paper, analysis::Book book) {

@@ -61,6 +61,9 @@ struct Design : Terms {
   std::optional<double>
       tested_per_s{};  // The most that a load test has reached, if its throughput is higher.
 
+  bool lacks_only_layout =
+      false;  // It misses only the usual number of zones, for which the user did not ask.
+
   const Metric* find(std::string_view metric) const { return analysis::find(metrics, metric); }
   std::optional<double> value(std::string_view metric) const;
   const std::optional<LossOutcome>& loss(LossKind kind) const;

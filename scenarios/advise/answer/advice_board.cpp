@@ -85,6 +85,7 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
     const analysis::Metrics metrics = is_choice ? advice.report.metrics : scorecard_metrics(*option.candidate, needs);
     auto& design = question.designs.emplace_back(design_of(as_label(option.title, needs), {&metrics, option.verdict, nullptr, cluster}, terms));
     if (option.is_warned_of && option.verdict.is_met()) design.objection = "has a warning";
+    design.lacks_only_layout = !is_choice && !layout_departure_said(*option.candidate, needs).empty();
   }
   analysis::board::Board board = board_of(question);
   board.left_out = 0;  // The title says how many designs were searched.
@@ -94,11 +95,13 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
 std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
-  std::string words = has_totals(advice) ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
-                                         : "Of the designs searched, it is the cheapest that meets every requirement";
+  std::string words = has_totals(advice)   ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
+                      : advice.is_simplest ? "It is the simplest design within 3 % of the lowest price that we found for your requirements"
+                                           : "It is the cheapest design we found that meets every requirement";
   if (!needs.start && !needs.allows_more_regions()) words += " in one region";
   if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
     words += std::string(" with ") + storage_called(advice.choice->design.installation->storage.value());
+  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) words += " without tiered storage";
   words += needs.lasting ? ", with the layout that the third year needs." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +

@@ -20,7 +20,7 @@
 #include "scenarios/advise/answer/advice_total.hpp"
 #include "scenarios/advise/clients/client_plan.hpp"
 #include "scenarios/advise/plan/plan_words.hpp"
-#include "scenarios/advise/product_sizes.hpp"
+#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/requirement_words.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
@@ -92,13 +92,14 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   lines.add(yearly_bills_line(advice));
   lines.add(assumed_costs_line(advice), always);
   lines.add(platforms_line(advice), always);
+  lines.add(rebuild_line(advice), always);
+  lines.add(tiered_storage_line(advice), always);
   const bool must_set_clients = !client_plan(advice.needs, advice.choice->design.site.regions.size()).words.empty();
   lines.add(library_line(advice), must_set_clients ? always : useful);
   lines.add(next_step_line(advice), important);
   lines.add({"Break-even", analysis::plain(advice.break_even)}, important);
   lines.add({"Worst case", worst_failure_said(own.card)}, important);
   lines.add(analysis::unsealing_line(figures), important);
-  lines.add(tiered_storage_line(*advice.choice, advice.needs), important);
   for (const AnswerLine& line : whole.lines)
     if (line.figure == gives_up_figure) lines.add(line, useful);
   for (const AnswerLine& line : {disaster_line(advice), backup_line(advice), analysis::power_loss_line(figures)}) lines.add(line, useful);

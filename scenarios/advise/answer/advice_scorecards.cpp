@@ -13,6 +13,8 @@
 #include "analysis/report/scorecard/standing.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/lines.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
@@ -49,6 +51,22 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
       score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (in a year)" : "");
   }
   return {{}, std::move(card)};
+}
+
+std::string layout_departure_said(const Candidate& design, const Needs& needs) {
+  const auto is_on_zones = [](const analysis::Expectation& line) { return line.metric == analysis::named::zones || line.metric == zone_outage_metric; };
+  const analysis::DesignVerdict& verdict = design.verdict;
+  const bool misses_only_zones = verdict.kind == analysis::DesignVerdict::Kind::missed && std::ranges::all_of(verdict.missed, is_on_zones);
+  if (needs.zones || needs.start || !verdict.misses(analysis::named::zones) || !misses_only_zones) return {};
+  const Product& product = product_of(needs);
+  return product.three_zones_by.empty() ? "It is not the usual layout, which has 3 zones."
+                                        : "It is not " + product.words.name + "'s recommended layout, which has 3 zones.";
+}
+
+analysis::DesignVerdict without_misses(analysis::DesignVerdict verdict) {
+  verdict.kind = analysis::DesignVerdict::Kind::met;
+  verdict.missed.clear();
+  return verdict;
 }
 
 bool lacks_one_machine(const Advice& advice) {

@@ -32,6 +32,10 @@ inline bool is_asked_about(const Alternative& one) {
   return one.is_named || one.kind != Alternative::Kind::location || matches(one.candidate.design, "machines=1");
 }
 
+// A sentence if the design misses nothing but the three zones that the advice assumes unasked. Otherwise empty.
+std::string layout_departure_said(const Candidate& design, const Needs& needs);
+analysis::DesignVerdict without_misses(analysis::DesignVerdict verdict);
+
 // Whether the search has looked for a single machine in vain.
 bool lacks_one_machine(const Advice& advice);
 inline constexpr const char* no_single_machine = "No type of machine in this search is large enough to run everything alone.";

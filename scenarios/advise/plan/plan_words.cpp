@@ -80,6 +80,12 @@ std::string growth_said(const Needs& needs) {
   return needs.growth ? fmt::format(", growing {:g} % a year", 100 * *needs.growth) : "";
 }
 
+std::string grown_load_said(const Needs& needs) {
+  if (!needs.growth) return {};
+  return fmt::format("The load is {} now, and {} after a year of {:g} % growth.", load_said(as_stated(needs)),
+                     load_said(needs), 100 * *needs.growth);
+}
+
 analysis::AnswerLine next_step_line(const Advice& advice) {
   for (const PlannedYear& one : advice.plan)
     if (&one == &advice.plan.back() || !step_after(one, advice).empty())

@@ -10,6 +10,8 @@
 namespace nines::scenarios {
 
 std::string growth_said(const Needs& needs);  // ", growing 40 % a year"; empty without growth.
+// "The load is 300,000 instances a day now, and 480,000 after a year (60 % growth)." Empty without growth.
+std::string grown_load_said(const Needs& needs);
 analysis::AnswerLine next_step_line(const Advice& advice);
 analysis::AnswerLine yearly_bills_line(const Advice& advice);
 std::vector<analysis::AnswerLine> year_lines(const Advice& advice);

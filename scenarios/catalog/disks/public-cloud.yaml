@@ -3,7 +3,7 @@ apiVersion: nines/v1
 kind: Disks
 metadata:
   name: public-cloud
-  description: "Network disks of AWS, Azure and Google, and local disks."
+  description: "Network disks of AWS, Azure, Google and Hetzner, and local disks."
 disks:
   gp3:
     fsync: {lognormal: {median: 0.66ms, sigma: 0.33}, min: 0.33ms, max: 5.1ms}
@@ -69,6 +69,13 @@ disks:
     maxThroughput: 1200MiB/s
     network: true
     source: "assumption: the fsync was not measured, so as gp2; IOPS and throughput: Google, Persistent Disk performance, unverified"
+  volume:
+    fsync: {lognormal: {median: 1.4ms, sigma: 0.4}, min: 0.5ms, max: 15ms}
+    iops: 5000/s
+    throughput: 200MB/s
+    largest: {upTo: 10Ti}
+    network: true
+    source: "assumption: the fsync was not measured, so as gp2; IOPS, throughput and size: Hetzner Docs, Volumes, unverified"
   local-nvme: {fsync: {lognormal: {median: 0.25ms, sigma: 0.4}, min: 50us, max: 5ms}, iops: 100000/s, throughput: 1GB/s, source: "Ongaro 2014 (thesis), chapter 10: about 0.25 ms for 1 KB on a data-centre SSD; the scatter is an assumption; IOPS and throughput are assumptions"}
   hdd: {fsync: {lognormal: {median: 8ms, sigma: 0.5}, min: 2ms, max: 100ms}, iops: 120/s, throughput: 150MB/s, source: "assumption: one turn of a 7,200 rpm disk; IOPS and throughput are assumptions"}
   nfs: {fsync: {lognormal: {median: 3ms, sigma: 0.5}, min: 1ms, max: 300ms}, source: "assumption: a network file system such as EFS, Azure Files or Filestore; it was not measured"}

@@ -31,6 +31,8 @@
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/run/earlier_work.hpp"
+#include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/steps.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/sweep/result.hpp"
 #include "scenarios/text/render.hpp"
@@ -47,15 +49,16 @@ std::string free_name(const Arguments& arguments) {
   return name;
 }
 
-std::string paper_markdown(const Advice& advice, const analysis::Book& book, const Arguments& arguments) {
-  if (advice.alternatives.empty()) return {};
-  return markdown(*signed_paper(advice_paper(advice, book.answer), arguments.paper_title, arguments.paper_author));
+std::string advice_markdown(const Advice& advice, const analysis::Book& book, const Arguments& arguments) {
+  if (advice.alternatives.empty()) return markdown(book);
+  const std::string paper = markdown(*signed_paper(advice_paper(advice, book.answer), arguments.paper_title, arguments.paper_author));
+  return arguments.full || !arguments.sections.empty() ? markdown_after_paper(paper, book) : paper;
 }
 
 std::string advice_text(const Advice& advice, const analysis::Book& book, Format format, const Arguments& arguments) {
   switch (format) {
     case Format::json: return json(book);
-    case Format::markdown: return markdown_after_paper(paper_markdown(advice, book, arguments), book);
+    case Format::markdown: return advice_markdown(advice, book, arguments);
     default: return text(book);
   }
 }
@@ -63,6 +66,8 @@ std::string advice_text(const Advice& advice, const analysis::Book& book, Format
 // Writes the files of -o.
 Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& relocated, Adviser& adviser, const Advice& advice, const analysis::Book& book) {
   const Arguments& arguments = inputs.arguments;
+  std::optional<TimedStep> step;
+  if (advice.choice) step.emplace(advice.choice->evaluation->scenario(), "writing the paper and the other files of -o");
   analysis::Provenance from;
   from.version = program_version();
   from.build = program_sources();

@@ -276,7 +276,8 @@ Exit deliver(const Arguments& arguments, const Compared& compared, AnswerWriter&
   const auto page = [&] { return page_of_comparison(arguments, all, book); };
   const auto text_in = [&](Format kind) {
     const std::string paper = paper_before(kind, all, book, arguments);
-    return paper.empty() ? text_of(kind, book, gated, from, arguments) : markdown_after_paper(paper, book);
+    if (paper.empty()) return text_of(kind, book, gated, from, arguments);
+    return arguments.full || !arguments.sections.empty() ? markdown_after_paper(paper, book) : paper;
   };
   if (const auto written = out.write(text_in, {}, page); !written) {
     log_errors(written.error());

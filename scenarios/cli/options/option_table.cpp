@@ -103,7 +103,8 @@ std::vector<Option> options_into(Arguments& a) {
        bit(Command::report), choice(a.format, "csv jsonl json"), Option::in_output},
       {"scorecard", "", "with --format json, print the scorecard of each design instead", bit(Command::report), flag(a.full), Option::in_output},
       {"out,o", "FILE", "write to FILE instead of the terminal", of_import | of_init | bit(Command::schema), text(a.out), Option::in_output},
-      {"cloud", "NAME", "aws, azure or gcp (default: the one that has the region)", of_needs, text(a.needs.cloud, "aws azure gcp"), shaping | Option::in_designs},
+      {"cloud", "NAME", "aws, azure, gcp or hetzner (default: the one that has the region)", of_needs, text(a.needs.cloud, "aws azure gcp hetzner"),
+       shaping | Option::in_designs},
       {"region", "NAME", "find a cluster for this region or city, such as eu-central-1 or frankfurt", of_needs, text(a.needs.region), requirement},
       {"regions", "NAME,...", "other regions that may be used too (default: none, unless another requirement needs them)", of_advise,
        list(

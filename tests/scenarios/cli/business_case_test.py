@@ -106,7 +106,7 @@ class BusinessCase(unittest.TestCase):
         self.nines(COMPARE + " -o compared.md")
         on_call = [self.metrics(f"three.yaml --method exact --set operations.coverage={hours}")["cost.total_year"]["value"] for hours in ("8x5", "24x7")]
         for name in ("advice.md", "compared.md"):
-            first_page, later_pages = (self.folder / name).read_text().replace("\\", "").split("### The installation")
+            first_page, later_pages = (self.folder / name).read_text().replace("\\", "").split("## The installation")
             for words in ("without downtime", "Break-even", "| Zone fails |", "You can promise", "8x5"):
                 self.assertIn(words, first_page, name)
             self.assertIn("on call around the clock", later_pages, name)
@@ -117,7 +117,7 @@ class BusinessCase(unittest.TestCase):
     def test_an_advice_names_the_keep_alive_that_its_zones_need(self):
         said = self.nines("advise --region frankfurt --profile nats-2.14 --machine m6i.xlarge -o paper.md")
         self.assertIn("in nats.go, set PingInterval to 20 s", said)
-        self.assertRegex((self.folder / "paper.md").read_text(), r"(?s)### Requirements.*Zones.*at least 3.*### Options")
+        self.assertRegex((self.folder / "paper.md").read_text(), r"(?s)### Requirements.*Zones.*at least 3.*## All figures")
         self.assertIn("Not met: loss.zone.seconds", self.nines("run advice.yaml --method exact --set cluster.client.keepAlive=5min", 4))
 
     def test_wrong_terms_are_refused(self):
