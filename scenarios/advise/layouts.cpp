@@ -156,8 +156,9 @@ class Layouts {
   // Round robin over three zones needs a multiple of three brokers, and over two regions an even number. Elsewhere any number will do.
   void add_sizes_between(std::size_t index, const Site& site, int copies) {
     const bool goes_round = product_of(needs_).placement == PlacementRule::round_robin && product_of(needs_).zone_setting.empty();
-    if (!is_site_allowed(site, needs_) || (goes_round && site.zones() == 3 && !site.fails_over())) return;
-    for (int brokers = first_ == 0 ? copies : sizes[first_ - 1] + 1; brokers < sizes[end_ - 1]; ++brokers)
+    if (goes_round && site.zones() == 3 && !site.fails_over()) return;
+    const int end = is_site_allowed(site, needs_) ? sizes[end_ - 1] : most_brokers_everywhere + 1;
+    for (int brokers = first_ == 0 ? copies : sizes[first_ - 1] + 1; brokers < end; ++brokers)
       if (!site.fails_over() || brokers % 2 == 0) add(index, brokers, copies, fewer_partitions);
   }
 

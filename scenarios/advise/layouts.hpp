@@ -18,6 +18,9 @@ inline constexpr int most_disk_gib = 16'384;  // Several types of network disks 
 // Assumption: one consumer reads at most so much, and each partition of a topic has only one consumer in a group.
 inline constexpr double most_partition_bytes_per_s = 10e6;
 
+// Up to this size, a site that is only shown for comparison has the same numbers of brokers as one that may be advised.
+inline constexpr int most_brokers_everywhere = 4;
+
 struct Measured {
   bool has_partitions = true;
   double broker_per_s = 0;                                         // Commands a second for each broker, with enough partitions.

@@ -212,7 +212,7 @@ std::string Reasons::options_for(const Candidate& other) const {
   if (other.design.installation != nullptr && site.zones() == 1 && !needs.start && may_advise_one_broker(needs))
     options += is_one_machine(other.design) ? " --only machines=1" : " --without machines=1";
   // A site that is allowed has more sizes.
-  if (!is_site_allowed(site, needs) && other.design.brokers > 4 && !adviser_.hourly_)
+  if (!is_site_allowed(site, needs) && other.design.brokers > most_brokers_everywhere && !adviser_.hourly_)
     options += fmt::format(" --only brokers={}", other.design.brokers);
   if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}{}", std::ceil(other.figures.cost), adviser_.offer_.currency);
   return adviser_.hourly_ ? options + size_options(other.design, needs) : options;
