@@ -154,6 +154,8 @@ CASES = [
     Case("question-advise-camunda", advice(100), 30, DEMO),
     Case("question-advise-cockroachdb", "advise --profile cockroachdb --region us-east-1 --load 50/s --jobs 1", 30, DEMO),
     Case("question-gate", "compare kafka-7days.yaml kafka-14days.yaml --policy safety --jobs 1", 10, DEMO),
+    Case("question-gate-camunda", "compare 3.yaml 3-larger.yaml --policy safety --jobs 1", 10, DEMO),
+    Case("question-gate-simulated", "compare kafka-7days.yaml kafka-7days-more.yaml --policy safety --jobs 1", 10, DEMO),
     Case("question-kafka", partitioned("kafka", 9, 200, "simulate"), 15, DEMO),
     Case("question-nats", partitioned("nats", 6, 1500, "exact"), 20, DEMO),
     *(Case(f"tenfold-{product}", partitioned(product, 6, 2000, method), 3, partitioned(product, 6, 200, method))
@@ -271,6 +273,8 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as folder:
         files = {"hung": scenario(3) + HUNG_DISKS, "lost-disks": LOST_DISKS, "queues-60": far_queues(60), "queues-180": far_queues(180)}
         files |= {f"kafka-{days}": kafka(days) for days in ("7days", "14days")} | {"one-group": CRASHES} | profile_scenarios()
+        files["3-larger"] = scenario(3).replace("m6i.xlarge", "m6i.2xlarge")
+        files["kafka-7days-more"] = kafka("7days").replace("partitions: 12", "partitions: 15")
         for name, text in (files | {str(size): scenario(size) for size in (3, *SIZES, 2000)}).items():
             with open(os.path.join(folder, f"{name}.yaml"), "w") as file:
                 file.write(text)

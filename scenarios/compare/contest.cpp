@@ -7,6 +7,7 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/stopping.hpp"
+#include "scenarios/compare/changes.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/compare/differences_sheet.hpp"
 #include "scenarios/run/conclusion.hpp"
@@ -58,6 +59,38 @@ Result<bool> fill_side(Contender& one, Scenario scenario, Request request, Outco
   return evaluation.has_stopped_early();
 }
 
+bool keeps_records_in_topics(const Scenario& scenario) { return scenario.clusters.size() == 1 && scenario.clusters.front().controllers > 0; }
+
+// HEAD with each longer retention set back to that of BASE. A longer retention is safe as long as it fits the disks, unless it also lengthens a
+// restore or misses an expectation.
+Scenario without_longer_retention(const Scenario& base, Scenario head) {
+  if (!keeps_records_in_topics(base) || !keeps_records_in_topics(head)) return head;
+  if ((head.operations && head.operations->backup) || !head.expect.empty()) return head;
+  using Kind = analysis::Alarm::Kind;
+  const auto may_not_fit = [](const analysis::Alarm& alarm) { return alarm.kind == Kind::cannot_work || alarm.kind == Kind::conditional; };
+  if (std::ranges::any_of(alarms_of_design(head, to_world(head)), may_not_fit)) return head;
+  const Cluster& was = base.clusters.front();
+  Cluster& is = head.clusters.front();
+  is.footprint.retention = std::min(is.footprint.retention, was.footprint.retention);
+  for (Topic& topic : is.topics)
+    if (const auto old = std::ranges::find(was.topics, topic.name, &Topic::name); old != was.topics.end())
+      topic.retention = std::min(topic.retention, old->retention);
+  return head;
+}
+
+bool have_same_model(const Source& base, const Source& head, const GateRules& rules) {
+  const Scenario& was = base.scenario();
+  const std::vector<ChangedSetting> changed = changed_settings(was, head.scenario());
+  const auto is_retention = [&](const ChangedSetting& one) { return rules.policy && keeps_records_in_topics(was) && one.path.ends_with(".retention"); };
+  const auto trace_of = [](const Source& source) { return source.inputs().trace ? source.inputs().trace->text : ""; };
+  if (!std::ranges::all_of(changed, is_retention) || trace_of(base) != trace_of(head)) return false;
+  const Scenario is = changed.empty() ? head.scenario() : without_longer_retention(was, head.scenario());
+  if (!std::ranges::equal(base.inputs().catalogs, head.inputs().catalogs, {}, &SourceFile::text, &SourceFile::text)) return false;
+  if (!std::ranges::equal(was.expect, is.expect, {}, &Expectation::text, &Expectation::text)) return false;
+  const DesignSignature before = signature_of(was, to_world(was)), after = signature_of(is, to_world(is));
+  return is_one_world(before, after) && before.services == after.services && before.load == after.load;
+}
+
 constexpr std::uint64_t parts_of_a_gate = 5;  // Its early look has one of so many parts of the replications.
 
 bool may_look_early(const std::vector<Contender>& all, const Request& request) {
@@ -95,6 +128,19 @@ Result<bool> look_early(std::vector<Contender>& both, const Request& request, Ga
 }
 
 }  // namespace
+
+std::optional<Gated> gate_of_same_model(std::vector<Contender>& both, const GateRules& rules) {
+  const auto is_scenario = [](const Contender& one) { return one.source && !one.is_stored; };
+  if (both.size() != 2 || !std::ranges::all_of(both, is_scenario) || rules.named || !rules.tolerances.empty()) return std::nullopt;
+  if (!have_same_model(*both[0].source, *both[1].source, rules)) return std::nullopt;
+  for (Contender& one : both) {
+    one.side.source = &*one.source;
+    one.side.scenario = &one.source->scenario();
+    one.side.alarms = alarms_of_design(*one.side.scenario, to_world(*one.side.scenario));
+    one.side.is_evaluated = false;
+  }
+  return gate(both[0].side, both[1].side, rules);
+}
 
 Request::Method quickest_method(const std::vector<Contender>& all) {
   for (const Contender& one : all) {

@@ -31,6 +31,10 @@ enum class Rounds : std::uint8_t { one, until_decided };
 // Fills the sides of the contenders. Fails if the requested method refuses one of them.
 Result<Contest> hold_contest(std::vector<Contender>& all, const Request& request, GateRules rules = {}, Rounds rounds = Rounds::one);
 
+// The gate without any evaluation. Nothing if the two contenders differ in what the model reads, or if the rules ask for a figure.
+// Under a policy, they may differ by a longer retention of Kafka that fits the disks.
+std::optional<Gated> gate_of_same_model(std::vector<Contender>& both, const GateRules& rules);
+
 // The method of a policy whose user names none: the solver, if it can answer every design and every line of their `expect:`.
 Request::Method quickest_method(const std::vector<Contender>& all);
 

@@ -104,8 +104,23 @@ std::optional<Difference> paired_downtime(const Side& base, const Side& head, co
   return difference;
 }
 
-// Compares two independent answers: the limits combine the worst cases of both, so the interval is wider than necessary.
+// HEAD minus BASE, for two estimates whose errors are independent or have common causes (Zou and Donner, Statistics in Medicine 27, 2008).
+// Both need a value and two limits.
+Difference with_errors_of_both(const Metric& base, const Metric& head, const char* method) {
+  const double was = base.value.value(), is = head.value.value();
+  const double below = std::hypot(is - head.low.value(), base.high.value() - was);
+  const double above = std::hypot(head.high.value() - is, was - base.low.value());
+  return {is - was, is - was - below, is - was + above, method};
+}
+
+bool has_sampling_error(const Metric& metric) {
+  const bool is_sampled = metric.origin == analysis::Origin::simulated || metric.origin == analysis::Origin::combined;
+  return is_sampled && metric.value && metric.bound() == Bound::two_sided;
+}
+
+// Compares two answers as wholes. Unless both have only errors of sampling, the limits combine their worst cases.
 Difference unpaired(const Metric& base, const Metric& head) {
+  if (has_sampling_error(base) && has_sampling_error(head)) return with_errors_of_both(base, head, "unpaired");
   Difference difference{{}, {}, {}, "unpaired"};
   const auto is_sure = [](const Metric& metric) { return metric.value && (metric.exact || is_closed_form(metric)); };
   const auto lowest = [&](const Metric& metric) { return is_sure(metric) ? metric.value : metric.low; };
@@ -140,12 +155,9 @@ bool has_episodes(const Side& side, const Metric& up) {
 // them as if they were independent is cautious. If the designs suffer almost alike, pairing their plain years gives narrower limits.
 Difference with_episodes(Difference of_years, const Metric& was_up, const Metric& is_up) {
   if (was_up.bound() != Bound::two_sided || is_up.bound() != Bound::two_sided || !was_up.value || !is_up.value) return of_years;
-  const double more = *was_up.value - *is_up.value;
-  const double below = std::hypot(*was_up.value - *was_up.low, *is_up.high - *is_up.value);
-  const double above = std::hypot(*was_up.high - *was_up.value, *is_up.value - *is_up.low);
-  if (width_of(of_years) > below + above || more < of_years.low || more > of_years.high)
-    return {more, more - below, more + above, "the same years and episodes; the limits add the errors of both answers"};
-  of_years.value = more;
+  Difference apart = with_errors_of_both(is_up, was_up, "the same years and episodes; the limits add the errors of both answers");
+  if (width_of(of_years) > width_of(apart) || apart.value < of_years.low || apart.value > of_years.high) return apart;
+  of_years.value = apart.value;
   of_years.method += "; the value includes the episodes";
   return of_years;
 }

@@ -112,6 +112,46 @@ Checks all_checks(const Side& base, const Side& head, const GateRules& rules) {
   return checks;
 }
 
+// A comparison of two answers without a common metric must not pass.
+void require_something_judged(const GateRules& rules, Checks& checks) {
+  const auto is_judged = [&](const Check& check) {
+    return check.finding != Check::Finding::incomparable && (!makes_default_checks(rules) || !check.metric.empty());
+  };
+  if (std::any_of(checks.begin(), checks.end(), is_judged)) return;
+  checks.push_back({.gate = {.text = "something is judged",
+                             .verdict = Verdict::undecided,
+                             .because = fmt::format("nothing could be judged: of {} none can be compared; --fail-on names what both answers have",
+                                                    fmt::join(rules.metrics, ", ")),
+                             .row = {"Something is judged", "-", "-"}}});
+}
+
+// The model is the same on both sides except for a longer retention, so only the checks that read the files can find anything.
+Checks checks_without_figures(const Side& base, const Side& head, const GateRules& rules) {
+  Checks checks;
+  for (const std::string& name : checks_of(rules)) {
+    Checks more = name == check_named::references ? reference_checks(base, head, rules)
+                  : name == check_named::steps    ? step_checks(base, head, rules)
+                  : name == check_named::survival ? checks_of_survival(base, head, rules)
+                                                  : Checks();
+    std::ranges::move(more, std::back_inserter(checks));
+  }
+  if (changed_settings(*base.scenario, *head.scenario).empty())
+    checks.push_back(
+        passed_check("no figure gets worse", "the model is the same on both sides, so it was not evaluated", {"All figures", "-", "the same"}));
+  else
+    checks.push_back(passed_check("the longer retention fills no disk", "nothing else has changed, so the model was not evaluated",
+                                  {"Longer retention", "-", "fills no disk"}));
+  return checks;
+}
+
+Checks checks_with_figures(const Side& base, const Side& head, const GateRules& rules) {
+  const Side before = without_unseen_recoveries(base), after = without_unseen_recoveries(head);
+  Checks checks = all_checks(with_cluster_named_as_in(head, with_recoveries_of(after, before)),
+                             with_cluster_named_as_in(base, with_recoveries_of(before, after)), rules);
+  require_something_judged(rules, checks);
+  return checks;
+}
+
 // A side that lacks a file of values has defaults instead, so what fails against it says nothing.
 void withhold_failures(Checks& checks) {
   for (Check& check : checks) {
@@ -142,25 +182,12 @@ void excuse_price_of_copies(const GateRules& rules, Checks& checks) {
   }
 }
 
-// A comparison of two answers without a common metric must not pass.
-void require_something_judged(const GateRules& rules, Checks& checks) {
-  const auto is_judged = [&](const Check& check) {
-    return check.finding != Check::Finding::incomparable && (!makes_default_checks(rules) || !check.metric.empty());
-  };
-  if (std::any_of(checks.begin(), checks.end(), is_judged)) return;
-  checks.push_back({.gate = {.text = "something is judged",
-                             .verdict = Verdict::undecided,
-                             .because = fmt::format("nothing could be judged: of {} none can be compared; --fail-on names what both answers have",
-                                                    fmt::join(rules.metrics, ", ")),
-                             .row = {"Something is judged", "-", "-"}}});
-}
-
 bool judges_topics(const GateRules& rules) { return std::ranges::count(checks_of(rules), std::string(check_named::survival)) > 0; }
 
 // The changes of one comparison, while they are sorted into those that are judged and the others.
-struct ChangeAccount {
+struct ChangeAccount : ReadValues {
   std::vector<Unjudged> unjudged;
-  Examined judged, idle;
+  bool are_files_minor = false;  // The files differ, but only in ways that stop no gate and need no check.
 };
 
 // The settings that differ, and what each of them affects.
@@ -177,6 +204,8 @@ class ChangeSet {
       if (const Place parent = places.of(base.scenario->place_of(setting.path)); !parent.file.empty()) setting.place = parent;
     }
   }
+
+  bool is_empty() const { return settings_.empty(); }
 
   // The line of the first change that affects the check. Otherwise the line in 'expect:' that names its metric, or the first line of the file.
   Place place_of(const Check& check) const {
@@ -208,7 +237,7 @@ class ChangeSet {
       const bool is_about_money = settings_[i].path.starts_with("costs.") || settings_[i].path.starts_with("catalogs.prices");
       const bool is_step = std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.setting == settings_[i].path; });
       const bool is_of_topic = settings_[i].path.find(".topics.") != std::string::npos && judges_topics(rules);
-      const bool is_judged = !(is_idle || is_all_same) || (moves_bill && is_about_money) || is_step || is_of_topic;
+      const bool is_judged = !(is_idle || is_all_same) || (moves_bill && is_about_money) || is_step || is_of_topic || !head_.is_evaluated;
       (is_judged ? account.judged : account.idle).add(settings_[i], *base_.scenario, *head_.scenario);
       if (is_judged) {
         gated.changed.push_back(line_of(settings_[i]));
@@ -269,7 +298,10 @@ void add_file_changes(const Side& base, const Side& head, const GateRules& rules
     add_places_of_topics(base, account.judged.in_base);
     add_places_of_topics(head, account.judged.in_head);
   }
-  std::vector<FileChange> changes = file_changes(*base.source, *head.source, account.judged, account.idle);
+  account.restated = restated_values(*base.source, *head.source);
+  std::vector<FileChange> changes = file_changes(*base.source, *head.source, account, caution_of(rules));
+  const auto is_minor = [](const FileChange& one) { return one.status == FileChange::Status::inert || one.status == FileChange::Status::minor; };
+  account.are_files_minor = !changes.empty() && std::ranges::all_of(changes, is_minor);
   Checks harms;
   for (FileChange& change : changes) {
     if (change.place.file.empty()) change.place = {head.scenario->file, 0, 0};
@@ -337,6 +369,7 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
   if (!has_failed) add_new_limits(base, head, all);
   if (!has_failed) add_longer_waits(base, head, all);
+  const bool is_of_minor_change = account.are_files_minor && !rules.counts_all_changes && changes.is_empty();
   if (base.source != nullptr && head.source != nullptr && !has_failed)
     for (const Error& warning : new_warnings(*base.source, *head.source))
       all.push_back({{.text = "a new warning is harmless",
@@ -344,7 +377,8 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
                       .because = fmt::format("new warning: {} ({}:{})", warning.what, warning.place.file, std::max(warning.place.line, 1)),
                       .place = warning.place,
                       .counts = false},
-                     Unjudged::Weight::may_matter,
+                     is_of_minor_change ? Unjudged::Weight::minor : Unjudged::Weight::may_matter,
+                     "new warnings",
                      "new warnings"});
   for (const std::string& line : dropped_expectations(base, head))
     all.push_back({{.text = line,
@@ -365,10 +399,7 @@ Affected group_of(analysis::MetricName metric) {
 }
 
 Gated gate(const Side& base, const Side& head, const GateRules& rules) {
-  const Side before = without_unseen_recoveries(base), after = without_unseen_recoveries(head);
-  Checks checks = all_checks(with_cluster_named_as_in(head, with_recoveries_of(after, before)),
-                             with_cluster_named_as_in(base, with_recoveries_of(before, after)), rules);
-  require_something_judged(rules, checks);
+  Checks checks = head.is_evaluated ? checks_with_figures(base, head, rules) : checks_without_figures(base, head, rules);
   excuse_price_of_copies(rules, checks);
   const auto is_one_sided = [](const Check& check) { return check.finding == Check::Finding::uncertain; };
   if (rules.policy && std::ranges::any_of(reference_checks(base, head, rules), is_one_sided)) withhold_failures(checks);

@@ -49,6 +49,7 @@ struct GateRules {
   std::vector<std::string> confirmed{};  // The steps whose procedures were followed; see steps.hpp.
   bool has_real_paths = false;           // BASE is a revision, not a copy in another folder. Compose names its volumes after the folder.
   bool enforces = false;                 // A change that may matter and is not judged makes the gate undecided.
+  bool counts_all_changes = false;       // An unknown change may matter even outside data, quorum and capacity.
 };
 
 // Fails if a tolerance belongs to a metric that is not judged. Cluster names are not known yet, so they are not checked.

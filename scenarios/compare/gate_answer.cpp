@@ -42,10 +42,15 @@ std::string claim_of_pass(const Gated& gated) {
   if (gated.may_matter > 0) doubts.push_back(left_out_said(gated));
   const bool denies_harm = gated.policy || gated.confirmed > 0;
   if (denies_harm && !gated.uncertain.empty()) doubts.push_back(uncertain_said(gated));
+  if (gated.may_matter == 0 && !doubts.empty() && !gated.unjudged.empty())
+    doubts.push_back(analysis::number_of(gated.unjudged.size(), "minor change was", "minor changes were") + " not judged");
   if (!doubts.empty()) return fmt::format("Passed: {}, but {}.", checks, fmt::join(doubts, ", and "));
   const char* claim = gated.policy ? "the installation is no less safe" : "no metric is significantly worse than allowed";
   if (gated.confirmed > 0) claim = "apart from what you confirmed, nothing is worse";
-  return fmt::format("Passed: {} ({}).", claim, checks);
+  const std::size_t others = gated.unjudged.size();
+  if (others == 0) return fmt::format("Passed: {} ({}).", claim, checks);
+  return fmt::format("Passed: {}{} ({}), and {} listed but not judged.", claim, gated.policy && gated.confirmed == 0 ? " in data, quorum and capacity" : "",
+                     checks, analysis::number_of(others, "other change is", "other changes are"));
 }
 
 const char* age_of_alarm(const analysis::Alarm& alarm, const Side& base, const Side& head) {
@@ -59,8 +64,7 @@ std::string passed_sentence(const Gated& gated) {
   for (const Gate& gate : gated.gates)
     if (!gate.counts && gate.verdict == Verdict::passed && !gate.summary.empty() && gate.suite.empty())
       sentence += ' ' + analysis::capitalized(analysis::plain(gate.summary)) + '.';
-  if (gated.may_matter > 0 || gated.unjudged.empty()) return sentence;
-  return sentence + ' ' + analysis::number_of(gated.unjudged.size(), "minor change is", "minor changes are") + " only listed.";
+  return sentence;
 }
 
 // The cells are short, so that the table fits into 80 columns. Only a check that stops the change has capitals.

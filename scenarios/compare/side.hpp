@@ -31,6 +31,7 @@ struct Side {
   const Source* source = nullptr;                        // The source of `scenario`. With it, the gate finds out what each changed setting affects.
   std::vector<analysis::Expectation> stored_verdicts{};  // Those of `expect:`, for a result without a scenario.
   std::vector<double> stored_loads{};                    // The same for the load of each cluster, in commands a second.
+  bool is_evaluated = true;                              // False: it has no metrics. See gate_of_same_model().
 
   // Absent if only the metrics are known.
   const std::optional<DesignSignature>& signature() const { return storms; }

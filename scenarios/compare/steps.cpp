@@ -135,6 +135,8 @@ void add_change_of_release(const Side& base, const Side& head, const ClusterPair
     add("downgrade", "Downgrade", steps.patch_downgrade.value_or(""));
   else if (!is_direct_upgrade(steps, before, after))
     add("skipped-release", after[0] > before[0] ? "Major upgrade" : "Skipped release", steps.skipped_release);
+  else if (minor_after > minor_before && before.size() > 2 && before < numbers_of_release(steps.upgrades_from))
+    add("skipped-release", "Skipped patch", "upgrade to " + steps.upgrades_from + " or a later patch first");
   if (!pre_release_of(from).empty() || !pre_release_of(to).empty()) add("pre-release", "Pre-release", steps.pre_release.value_or(""));
 }
 

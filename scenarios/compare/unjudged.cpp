@@ -17,31 +17,8 @@
 namespace nines::scenarios {
 namespace {
 
-// A few changes are confirmed one by one, and many by their sections.
-std::vector<std::string> words_to_confirm(const std::vector<Unjudged>& changes) {
-  constexpr std::size_t most_single = 4;
-  std::set<std::string> names, sections;
-  for (const Unjudged& change : changes) {
-    if (change.weight != Unjudged::Weight::may_matter) continue;
-    names.insert(confirmation_of(change.name));
-    sections.insert(confirmation_of(change.section.empty() ? change.name : change.section));
-  }
-  const std::set<std::string>& words = names.size() > most_single ? sections : names;
-  return {words.begin(), words.end()};
-}
-
-void take_confirmed(std::vector<Unjudged>& changes, const GateRules& rules, Gated& gated) {
-  const auto is_named = [&](const std::string& name) { return !name.empty() && is_confirmed(rules, confirmation_of(name)); };
-  const auto is_meant = [&](const Unjudged& change) { return is_named(change.name) || is_named(change.section); };
-  for (const Unjudged& change : changes)
-    if (is_meant(change)) gated.changed.push_back(change.gate.because + "; confirmed");
-  gated.confirmed += std::erase_if(changes, is_meant);
-}
-
-}  // namespace
-
-std::string confirmation_of(const std::string& name) {
-  constexpr std::size_t longest = 37, digits = 4;
+// The letters and digits of a name that a label can hold, with a dash for each gap.
+std::string ascii_word(const std::string& name) {
   std::string word;
   for (const char c : name) {
     if (std::isalnum(static_cast<unsigned char>(c)) != 0)
@@ -50,18 +27,77 @@ std::string confirmation_of(const std::string& name) {
       word += '-';
   }
   if (word.ends_with('-')) word.pop_back();
-  if (!word.empty() && word.size() <= longest) return change_prefix + word;
-  // The end of a name says most. A few digits of its hash keep it apart from names with the same end.
-  word.erase(0, word.size() - std::min(word.size(), longest - digits));
-  word.erase(0, word.find('-') == std::string::npos ? 1 : word.find('-') + 1);
+  return word;
+}
+
+constexpr std::size_t longest_word = 37;
+
+// The end of a name says most. A few digits of its hash keep it apart from names with the same end.
+std::string word_with_digest(const std::string& name, std::size_t digits) {
+  std::string word = ascii_word(name);
+  if (word.size() + digits >= longest_word) {
+    word.erase(0, word.size() - (longest_word - digits));
+    word.erase(0, word.find('-') == std::string::npos ? 1 : word.find('-') + 1);
+  }
   const std::string digest = file_digest(name);
   return change_prefix + word + '-' + digest.substr(digest.size() - digits);
 }
 
+// Gives each change its word, and returns those of their sections.
+Confirmations put_words(std::vector<Unjudged>& changes) {
+  std::vector<std::string> names;
+  for (const Unjudged& change : changes) names.insert(names.end(), {change.name, change.section});
+  Confirmations words(names);
+  for (Unjudged& change : changes)
+    if (change.word.empty() || change.word == confirmation_of(change.name)) change.word = words.of(change.name);
+  return words;
+}
+
+// A few changes are confirmed one by one, and many by their sections.
+std::vector<std::string> words_to_confirm(const std::vector<Unjudged>& changes, const Confirmations& all) {
+  constexpr std::size_t most_single = 4;
+  std::set<std::string> names, sections;
+  for (const Unjudged& change : changes) {
+    if (change.weight != Unjudged::Weight::may_matter) continue;
+    names.insert(change.word);
+    sections.insert(change.section.empty() ? change.word : all.of(change.section));
+  }
+  const std::set<std::string>& words = names.size() > most_single ? sections : names;
+  return {words.begin(), words.end()};
+}
+
+void take_confirmed(std::vector<Unjudged>& changes, const Confirmations& all, const GateRules& rules, Gated& gated) {
+  const auto is_meant = [&](const Unjudged& change) {
+    return (!change.name.empty() && is_confirmed(rules, change.word)) || (!change.section.empty() && is_confirmed(rules, all.of(change.section)));
+  };
+  for (const Unjudged& change : changes)
+    if (is_meant(change)) gated.changed.push_back(change.gate.because + "; confirmed");
+  gated.confirmed += std::erase_if(changes, is_meant);
+}
+
+}  // namespace
+
+std::string confirmation_of(const std::string& name) {
+  const std::string word = ascii_word(name);
+  const bool is_ascii = std::ranges::all_of(name, [](unsigned char c) { return c < 0x80; });
+  return is_ascii && !word.empty() && word.size() <= longest_word ? change_prefix + word : word_with_digest(name, 4);
+}
+
+Confirmations::Confirmations(const std::vector<std::string>& names) {
+  for (const std::string& name : names) names_[confirmation_of(name)].insert(name);
+}
+
+std::string Confirmations::of(const std::string& name) const {
+  const std::string word = confirmation_of(name);
+  const auto sharing = names_.find(word);
+  return sharing != names_.end() && sharing->second.size() > 1 ? word_with_digest(name, 10) : word;
+}
+
 void put_unjudged(std::vector<Unjudged> changes, const GateRules& rules, Gated& gated) {
   constexpr std::size_t least_of_a_group = 3;
-  take_confirmed(changes, rules, gated);
-  gated.to_confirm = words_to_confirm(changes);
+  const Confirmations words = put_words(changes);
+  take_confirmed(changes, words, rules, gated);
+  gated.to_confirm = words_to_confirm(changes, words);
   std::stable_sort(changes.begin(), changes.end(), [](const Unjudged& a, const Unjudged& b) { return a.weight < b.weight; });
   std::map<std::string, std::size_t> sizes;
   for (const Unjudged& change : changes)

@@ -114,6 +114,19 @@ std::vector<ChangedSetting> overridden_changes(const Source& base, const Source&
   return changed;
 }
 
+Examined restated_values(const Source& base, const Source& head) {
+  const ImportedValues before = imported_values(base);
+  Examined same;
+  for (const auto& [path, now] : imported_values(head)) {
+    const auto old = before.find(path);
+    if (!path.starts_with("cluster.") || old == before.end() || old->second.value != now.value) continue;
+    if (old->second.place.line == 0 || now.place.line == 0) continue;
+    same.in_base.push_back(old->second.place);
+    same.in_head.push_back(now.place);
+  }
+  return same;
+}
+
 Errors new_warnings(const Source& base, const Source& head) {
   const Basis *before = base.inputs().basis.get(), *after = head.inputs().basis.get();
   if (before == nullptr || after == nullptr) return {};

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "scenarios/compare/changes.hpp"
+#include "scenarios/compare/files/account.hpp"
 #include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
@@ -20,6 +21,9 @@ struct UnreadChange {
 // Both lists are empty unless both sides have `from:`.
 std::vector<UnreadChange> unread_changes(const Source& base, const Source& head);
 std::vector<ChangedSetting> overridden_changes(const Source& base, const Source& head);  // They have the paths of the scenario.
+
+// The places of the cluster's values that the files of both sides state alike, perhaps under different keys.
+Examined restated_values(const Source& base, const Source& head);
 
 // The warnings of the import that only HEAD has, except those that name a setting as not read.
 Errors new_warnings(const Source& base, const Source& head);

@@ -1,4 +1,5 @@
 # What the gate knows about single changes in the files of a deployment. A change that no check has examined and no rule covers may matter.
+# `since` and `before` limit a rule to some releases of the brokers.
 #
 # A pattern is a path in lower case, with only the letters and digits of each key: logLevel, --log-level and LOG_LEVEL are all "loglevel".
 # It begins with the kind of the resource, or with "values", "compose" or "file". "#" is an item of a list or a Compose service, and "*" is
@@ -44,12 +45,17 @@ protections:
     why: a safety check of the product is then off
   - keys: ["*clusterpartitionhandling"]   # RabbitMQ. Its operator has another default than the server.
     safe: [pause_minority, pause_if_all_down]
+    before: "4.3"   # Later releases ignore it: rabbitmq/rabbitmq-server, release notes of 4.3.0.
     why: both sides of a cut then accept writes
   - keys: ["*defaultqueuetype", "*/xqueuetype", /queue/spec/type]   # RabbitMQ and its topology operator
     safe: [quorum, stream]
     default: classic
     why: classic queues are not replicated
-  - keys: [/stream/spec/storage, /keyvalue/spec/storage, /objectstore/spec/storage]   # NATS' controller
+  - keys: [/stream/spec/storage]   # NATS' controller. The default is from nats-io/nack@f6dad09, deploy/crds.yml.
+    safe: [file]
+    default: memory
+    why: the data are then only in memory
+  - keys: [/keyvalue/spec/storage, /objectstore/spec/storage]
     safe: [file]
     why: the data are then only in memory
 
@@ -100,6 +106,8 @@ inert:
            /configmap/kind, /configmap/apiversion, /configmap/metadata/name, /list]
     except: ["*selector*", "*/matchlabels", "*/volumeclaimtemplates"]
     why: it is bookkeeping
+  - keys: ["*/describedtopic/partition*/leader", "*/describedtopic/partition*/isr", "*/describedtopic/partition*/*elr"]
+    why: it is the state of a partition at one moment
 
 # The import reads these, but the model knows only some of what they do. So a check that passes does not clear them.
 readInPart:
@@ -128,7 +136,100 @@ mayBeAdded:   # As a whole. A change inside of an existing one may matter.
 minor:
   - keys: [/values/operate, /values/tasklist, /values/optimize, /values/connectors, /values/console, "/values/webmodeler*",
            /kafkaconnect, /kafkaconnector, /kafkabridge, /redpanda/spec/clusterspec/console]
+    except: [/values/optimize/database, /values/optimize/enabled]   # They configure the brokers' exporter.
     why: it belongs to another program
+
+# The rules from here to `otherAreas` make a change minor too, but not with --all-changes.
+#
+# A setting that is removed and added with the same value under another name. A name here is the beginning of a key without any separators.
+renamed:
+  - since: "8.9"   # camunda/camunda-docs, the table of property changes of 8.9, and io.camunda.configuration in camunda/camunda
+    names: {zeebebrokerclustermembership: camundaclustermembership, zeebebrokergatewayclustermembership: camundaclustermembership,
+            zeebebrokerclustermessagecompression: camundaclustercompressionalgorithm, zeebebrokerclusterclustername: camundaclustername,
+            zeebebrokergatewayclustermessagecompression: camundaclustercompressionalgorithm, zeebebrokernetwork: camundaclusternetwork,
+            zeebebrokerclusterinitialcontactpoints: camundaclusterinitialcontactpoints, zeebebrokerexperimentalraft: camundaclusterraft,
+            zeebebrokerexperimentalpartitioning: camundaclusterpartitioning, zeebebrokerbackpressure: camundaprocessingflowcontrolrequest}
+
+# Kubernetes reads "0.1" as "100m".
+quantities:
+  - keys: ["*/requests", "*/limits", "*/storage/size", "*/persistence/storage", "*/persistence/size", "*/pvcsize"]
+
+# A request must stay within its limit.
+safeToRaise:
+  - keys: ["*/requests/memory", "*/requests/cpu"]
+    why: it only reserves more
+  - keys: ["*/livenessprobe/failurethreshold", "*/livenessprobe/timeoutseconds", "*/livenessprobe/initialdelayseconds",
+           "*/startupprobe/failurethreshold", "*/startupprobe/timeoutseconds", "*/startupprobe/initialdelayseconds",
+           "*/terminationgraceperiodseconds"]
+    why: it only gives the brokers more time
+  - keys: ["*/jetstream/maxfile*", "*quotabackendbytes"]   # NATS, etcd
+    why: it only gives more room
+
+safeToAdd:
+  - keys: ["*/priorityclassname"]
+    why: a priority makes an eviction less likely
+  - keys: ["/compose/services/#/ports", "*/containers/#/ports"]
+    why: it only opens a port
+
+# These settings do not reach the brokers' data, quorum or capacity. For Camunda's chart, tests/real/helm_gate checks that with Helm.
+unrelated:
+  - keys: ["/values/*"]
+    except: [/values/orchestration, /values/zeebe, /values/zeebegateway, /values/elasticsearch, /values/global, /values/optimize/database,
+             /values/optimize/enabled, /values/postgresql, "/values/*nameoverride", /values/retentionpolicy]
+    why: it does not reach the brokers
+  - keys: [/values/global/identity, /values/global/security, /values/global/secrets, /values/global/license]
+    why: it concerns logins, users or permissions
+  - keys: [/kafkauser, /user, /permission, /topicpermission, /kafka/spec/kafka/authorization, /kafka/spec/clientsca]
+    why: it concerns logins, users or permissions
+  - keys: [/ingress, /ingressroute, /ingressroutetcp, /httproute, /grpcroute, /tcproute, /tlsroute, /route, /dnsendpoint, /values/global/ingress,
+           /values/global/gateway, /values/global/host, /kafka/spec/kafka/listeners, "/kafka/spec/kafka/template/external*",
+           /rabbitmqcluster/spec/service, /rabbitmqcluster/spec/override/service, "/values/*/service/annotations", "/values/*/service/type"]
+    why: it changes only how clients reach the cluster
+  - keys: [/kafka/spec/entityoperator, /kafka/spec/cruisecontrol]
+    why: it belongs to another program
+  - keys: ["*/imagepullpolicy", "*/imagepullsecrets", "*/image/pullpolicy", "*/image/pullsecrets", "/compose/services/#/pullpolicy"]
+    why: it changes only how the image is fetched
+  - keys: ["*securitycontext/allowprivilegeescalation", "*securitycontext/seccompprofile", "*securitycontext/capabilities",
+           "*securitycontext/privileged"]
+    why: it changes the container's privileges, but neither its user nor its files
+  - keys: ["/compose/services/#/healthcheck", "/compose/services/#/dependson"]
+    why: it changes only the order in which Compose starts the services
+  # Operators, meshes, autoscalers and the tools of GitOps and backups act on theirs.
+  - keys: ["*/metadata/annotations", "*/podannotations", "*/template/metadata/labels", "*/pod/metadata/labels", "*/podlabels"]
+    except: ["*strimzi*", "*annotations/*rabbitmq*", "*annotations/*redpanda*", "*istio*", "*linkerd*", "*cilium*", "*/*cni*", "*consul*",
+             "*vault*", "*evict*", "*karpenter*", "*velero*", "*backup*", "*annotations/argocd*", "*annotations/*fluxcd*", "*annotations/helmsh*",
+             "*annotations/*kubernetesio*", "*annotations/*role*", "*labels/*identity*", "*/volumeclaimtemplates", "/persistentvolume*",
+             /storageclass, /serviceaccount, /namespace, /node, "*selector*", "*/matchlabels"]
+    why: it is a note for other tools
+
+# In these files and resources, the words of a key tell its area.
+haveAreas:
+  - keys: [/values, /compose, /file, /statefulset, /deployment, /pod, /configmap, /secret, /externalsecret, /sealedsecret, /certificate, /kafka,
+           /kafkanodepool, /rabbitmqcluster, /redpanda, /etcdcluster]
+    except: ["/compose/services/#/user",   # The owner of the files.
+             "/redpanda/*/tls", /values/global/tls,   # The brokers use these certificates themselves.
+             /values/optimize/enabled]   # It switches an exporter on.
+
+# A key with one of these words is minor, unless it also contains one of `subjectWords`, or its resource's name one of `subjectResources`.
+otherAreas:
+  - words: [auth, authentication, authorization, authorizations, security, oidc, oauth, oauth2, ldap, saml, jwt, jwks, login, user, users, username,
+            password, passwords, pass, creds, credentials, permissions, acl, acls, account, accounts, license, multitenancy, cors, csrf]
+    why: it concerns logins, users or permissions
+  - words: [tls, ssl, cert, certs, certificate, certificates, ca, cacert, cipher, key file]
+    why: it concerns the certificates for clients
+  - words: [ingress, context path, websocket, mqtt, stomp]
+    why: it changes only how clients reach the cluster
+  - words: [operate, tasklist, identity, keycloak, connectors, modeler, console, optimize, mcp, swagger]
+    why: it belongs to another program
+  - words: [metrics, monitoring, prometheus, tracing, otel, jmx]
+    why: it changes only the monitoring
+
+subjectWords: [cluster, replica, peer, interbroker, internode, controller, quorum, raft, route, gossip, cookie, erlang, dist, partition, network,
+               listener, sasl, jaas, superusers, sslclientauth, securityprotocol, systemaccount, serviceaccount, zookeeper,
+               storage, store, persisten, disk, hostpath, emptydir, jetstream, backup, snapshot, retention, securitycontext,
+               elasticsearch, opensearch, rdbms, database, datasource, exporter, importer, archiver,
+               resources, affinity, selector, toleration, memory, limit, max, quota, thread, probe]
+subjectResources: [elastic, opensearch, postgres, mysql, mariadb, oracle, database, zookeeper, backup, cookie, peer]
 
 # A program does not belong to the cluster just because one of these resources names it.
 configureNoProgram:

@@ -33,6 +33,7 @@ product:
     replication: {value: "add or remove one member at a time, with etcdctl member", source: "etcd-io/website@8245979, v3.5/op-guide/runtime-configuration.md"}
     downgrade: {value: "disable authentication and delete its users, then restart one member at a time on 3.4.32 or later, with --next-cluster-version-compatible", source: "etcd-io/website@8245979, v3.5/downgrades/downgrade_3_5.md"}
     skippedRelease: {value: "upgrade to each minor release in turn", source: "etcd-io/website@8245979, v3.6/upgrades/upgrading-etcd.md"}
+    upgradesFrom: {value: "3.5.26", source: "etcd.io/docs/latest/upgrades/upgrade_3_6, Upgrade checklists"}
 raft:
   heartbeat: {value: 100ms, source: "etcd embed/config.go, --heartbeat-interval"}
   heartbeatOnlyWhenIdle: {value: false, source: "etcd raft.go, tickHeartbeat: sent whatever else is"}

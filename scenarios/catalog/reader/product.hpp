@@ -87,6 +87,7 @@ struct StepProcedures {
   int most_releases = 1;  // By how many minor releases one upgrade may advance.
   std::optional<std::string> pre_release{};
   std::vector<std::pair<std::string, std::string>> direct_upgrades{};  // Further upgrades that need no procedure: from "24.3" to "25.1".
+  std::string upgrades_from{};                                         // The earliest patch from which the next minor release may be installed.
 };
 
 // A product whose partitions are no Raft groups. Controllers choose their leaders among the in-sync replicas, as in Kafka.

@@ -92,6 +92,7 @@ struct Table<StepsDocument> {
         optional_field<Procedure, &D::skipped_release>("skippedRelease", "What people do instead of a longer upgrade, or in-place."),
         optional_field<Sourced<Integer<1, 100>>, &D::most_releases>("maxReleases", "The minor releases that one upgrade may advance. Default: 1."),
         optional_field<Sourced<List<Object<DirectUpgradeDocument>, 1>>, &D::direct_upgrades>("directUpgrades", "Further upgrades that it supports."),
+        optional_field<Procedure, &D::upgrades_from>("upgradesFrom", "The earliest patch that may be upgraded to the next minor release."),
         optional_field<Procedure, &D::pre_release>("preRelease", "What people do to change from or to a pre-release. Default: in-place."),
     };
     return all;
@@ -248,6 +249,7 @@ void lay_steps(const StepsDocument& document, StepProcedures& steps) {
   lay_procedure(document.patch_downgrade, steps.patch_downgrade);
   lay_procedure(document.skipped_release, steps.skipped_release);
   lay_procedure(document.pre_release, steps.pre_release);
+  if (document.upgrades_from.given) steps.upgrades_from = analysis::plain(*document.upgrades_from);
   lay(document.most_releases, steps.most_releases);
   for (const DirectUpgradeDocument& upgrade : *document.direct_upgrades) steps.direct_upgrades.emplace_back(*upgrade.from, *upgrade.to);
 }

@@ -36,7 +36,7 @@ struct DirectUpgradeDocument {
 
 struct StepsDocument {
   Cited<std::string> fewer_brokers, more_brokers, fewer_partitions, more_partitions, replication, downgrade, patch_downgrade, skipped_release;
-  Cited<std::string> pre_release;
+  Cited<std::string> pre_release, upgrades_from;
   Cited<int> most_releases;
   Cited<std::vector<DirectUpgradeDocument>> direct_upgrades;
 };

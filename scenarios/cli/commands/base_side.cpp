@@ -109,10 +109,7 @@ tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inpu
   Errors errors = failure.errors;
   for (Error& error : errors)
     if (error.place.file.empty()) error.place.file = "nines";
-  errors.push_back({Place{"nines", 0, 0},
-                    fmt::format("these errors are in the files of {}, not in the working tree. To judge a change that corrects them, give --base "
-                                "the last revision without them, or use 'nines run'",
-                                revision)});
+  errors.push_back({Place{"nines", 0, 0}, fmt::format("these errors are in the files of {}, not in the working tree", revision)});
   return tl::unexpected(Refusal{failure.kind == LoadFailure::Kind::unreadable ? Exit::input_or_output : Exit::scenario_invalid, render(errors, failure.texts)});
 }
 

@@ -29,6 +29,7 @@
 #include "scenarios/compare/contest.hpp"
 #include "scenarios/compare/files/file_checks.hpp"
 #include "scenarios/compare/gate_answer.hpp"
+#include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/schema/product_rules.hpp"
 
@@ -44,6 +45,8 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
     return Exit::usage;
   }
   auto base = load_base_side(arguments, *all.front().source);
+  if (!base && base.error().exit == Exit::scenario_invalid && arguments.gate)
+    base = BaseSide{*all.front().source, arguments.base + ':' + arguments.operands.front(), {repaired_note}, true};
   if (!base) {
     log_plain(arguments.as_typed(base.error().text));
     return base.error().exit;
@@ -162,7 +165,7 @@ analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, co
   std::vector<analysis::ProductWords> products;
   products.reserve(answers.size());
   for (const Side& side : answers) products.push_back(side.scenario != nullptr ? table_words_of(*side.scenario) : analysis::ProductWords{});
-  analysis::Book book = reworded(comparison(answers), analysis::table_words(products));
+  analysis::Book book = answers.back().is_evaluated ? reworded(comparison(answers), analysis::table_words(products)) : analysis::Book{};
   if (all.size() != 2) return book;
   book.sheets.insert(book.sheets.begin(), gated.sheets.begin(), gated.sheets.end());
   book.notes.insert(book.notes.end(), gated.notes.begin(), gated.notes.end());
@@ -212,6 +215,34 @@ analysis::Gate gate_of_new_cluster(const Contender& one, const Request& request)
           .row = {.label = "New cluster", .base = "-", .head = "added", .note = verdict.is_ruled_out() ? analysis::verdict_said(verdict) : ""}};
 }
 
+std::vector<FileChange> changes_of_new_cluster(const Compared& compared, const GateRules& rules) {
+  const Source& source = compared.all.back().source.value();
+  std::vector<FileChange> changes;
+  if (have_files(source, source) && makes_default_checks(rules)) changes = dangerous_settings(source);
+  for (const std::string& path : compared.adopted)
+    changes.push_back(change_of_file(path, "adopted", FileChange::Status::may_matter, "a new file names it, so the cluster may not be new"));
+  return changes;
+}
+
+// The verdict of a gate and its table need no figures of a model that has not changed. These outputs do.
+bool prints_figures(const Arguments& arguments) {
+  const auto is_wanted = [&](Format format) { return arguments.format == format || writes(arguments, format); };
+  return arguments.full || !arguments.sections.empty() || is_wanted(Format::json) || is_wanted(Format::csv) || is_wanted(Format::html);
+}
+
+Exit evaluate_sides(const Arguments& arguments, Request request, const GateRules& rules, Compared& compared) {
+  ProgressLine line(progress_kind(arguments), stderr);
+  request.progress = [&](const Progress& progress) { line.show(progress); };
+  const auto contest = hold_contest(compared.all, request, rules, arguments.gate ? Rounds::until_decided : Rounds::one);
+  line.clear();
+  if (!contest) {
+    log_errors(contest.error());
+    return Exit::scenario_invalid;
+  }
+  compared.gated = contest->gated;
+  return exit_after(contest->outcome);
+}
+
 }  // namespace
 
 GateRules rules_of(const Arguments& arguments) {
@@ -228,31 +259,26 @@ Exit load_sides(const Arguments& arguments, Compared& compared) {
 }
 
 Exit compare_sides(const Arguments& arguments, Compared& compared) {
-  auto& [all, notes, is_new, adopted, gated, book] = compared;
+  auto& [all, notes, is_new, adopted, has_moved, shows_figures, gated, book] = compared;
   const OtherVersions others = align_versions(all, arguments);
   if (arguments.format == Format::junit || arguments.format == Format::github || arguments.format == Format::csv)  // These formats have no alarms.
     for (const std::string& sentence : others.mixed) log_warning(sentence);
   listen_to_signals();
-  const GateRules rules = rules_of(arguments);
+  GateRules rules = rules_of(arguments);
+  rules.has_real_paths = rules.has_real_paths || has_moved;
   const bool is_automatic = arguments.method == Method::automatic || (rules.policy && !arguments.method);
-  Request request = request_of(arguments, is_automatic ? quickest_method(all) : Request::Method::simulate);
-  ProgressLine line(progress_kind(arguments), stderr);
-  request.progress = [&](const Progress& progress) { line.show(progress); };
-  const auto contest = hold_contest(all, request, rules, arguments.gate ? Rounds::until_decided : Rounds::one);
-  line.clear();
-  if (!contest) {
-    log_errors(contest.error());
-    return Exit::scenario_invalid;
-  }
-  if (const Exit ended = exit_after(contest->outcome); ended != Exit::fine) return ended;
-  gated = contest->gated;
-  request.progress = {};
-  if (is_new && rules.enforces) gated.gates.insert(gated.gates.begin(), gate_of_new_cluster(all.back(), request));
-  add_uncompared_files(adopted, "adopted", "a new file names it, so the cluster may not be new", rules, gated);
+  const auto request = [&] { return request_of(arguments, is_automatic ? quickest_method(all) : Request::Method::simulate); };
+  std::optional<Gated> unevaluated = arguments.gate && !(shows_figures && prints_figures(arguments)) ? gate_of_same_model(all, rules) : std::nullopt;
+  if (unevaluated)
+    gated = std::move(*unevaluated);
+  else if (const Exit ended = evaluate_sides(arguments, request(), rules, compared); ended != Exit::fine)
+    return ended;
+  if (is_new && rules.enforces) gated.gates.insert(gated.gates.begin(), gate_of_new_cluster(all.back(), request()));
+  if (is_new && arguments.gate) add_to_gate(changes_of_new_cluster(compared, rules), rules, gated);
   book = book_of(all, gated, arguments);
-  if (is_new && adopted.empty() && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
-    book.answer.title = rules.enforces ? "Passed: the cluster is new, and nothing rules its design out."
-                                       : "Passed: the cluster is new, and only --enforce judges its design.";
+  if (is_new && adopted.empty() && gated.confirmed == 0 && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
+    book.answer.title = std::string(std::ranges::count(notes, repaired_note) > 0 ? "Passed: the cluster is repaired" : "Passed: the cluster is new") +
+                        (rules.enforces ? ", and nothing rules its design out." : ", and only --enforce judges its design.");
   if (arguments.out.empty()) book.brief.next.emplace_back("Charts: -o compared.html");
   name_versions(others, all, book);
   add_sentences(notes, book);

@@ -15,11 +15,15 @@ struct Compared {
   std::vector<std::string> notes;    // What the answer must say about the files of --base.
   bool is_new = false;               // There is no earlier version, so both sides are the same.
   std::vector<std::string> adopted;  // The files of a new cluster that are not new.
+  bool has_moved = false;            // Its file is in another folder now, and two folders are compared.
+  bool shows_figures = true;         // False for a cluster of a fleet.
   Gated gated;
   analysis::Book book;
 };
 
 GateRules rules_of(const Arguments& arguments);
+
+inline constexpr const char* repaired_note = "Its earlier files have errors, so it is judged as a new cluster.";
 
 // Each step logs its errors.
 Exit load_sides(const Arguments& arguments, Compared& compared);

@@ -1,6 +1,9 @@
 #include "scenarios/cli/commands/fleet_changes.hpp"
 
+#include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <iterator>
 #include <utility>
 
 #include "scenarios/cli/options/words.hpp"
@@ -14,6 +17,46 @@ namespace {
 std::string in_other_folder(const std::string& path, const std::string& from, const std::string& to) {
   const auto inside = std::filesystem::absolute(path).lexically_normal().lexically_relative(std::filesystem::absolute(from).lexically_normal());
   return FleetChanges::usual_path(to / inside);
+}
+
+bool is_plain_file(const std::filesystem::path& path) {
+  std::error_code ignored;
+  return std::filesystem::is_regular_file(path, ignored);
+}
+
+std::optional<std::string> whole_text(Result<std::string> text) {
+  return text && text->size() <= most_import_bytes ? std::optional(std::move(*text)) : std::nullopt;
+}
+
+// Files of any size are compared to their end. Links that lead nowhere are equal if they name the same target.
+bool are_equal_files(const std::filesystem::path& one, const std::filesystem::path& other) {
+  if (!is_plain_file(one) || !is_plain_file(other)) {
+    std::error_code first, second;
+    const bool is_same_link = std::filesystem::read_symlink(one, first) == std::filesystem::read_symlink(other, second);
+    return is_same_link && !first && !second && is_plain_file(one) == is_plain_file(other);
+  }
+  std::ifstream left(one, std::ios::binary), right(other, std::ios::binary);
+  using Bytes = std::istreambuf_iterator<char>;
+  return left && right && std::equal(Bytes(left), Bytes(), Bytes(right), Bytes());
+}
+
+// All entries but folders and git's own. A link to a folder is followed unless it leads back to one above it.
+Result<std::vector<std::filesystem::path>> files_below(const std::filesystem::path& folder, std::set<std::filesystem::path> above = {}) {
+  std::vector<std::filesystem::path> files;
+  std::error_code error, ignored;
+  if (!above.insert(std::filesystem::canonical(folder, ignored)).second) return files;
+  for (std::filesystem::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    if (at->path().filename() == ".git") continue;
+    if (!at->is_directory(ignored)) {
+      files.push_back(at->path());
+      continue;
+    }
+    auto inside = files_below(at->path(), above);
+    if (!inside) return inside;
+    files.insert(files.end(), inside->begin(), inside->end());
+  }
+  if (error) return fail(Place{}, "cannot read " + shown(folder.string()) + ": " + error.message());
+  return files;
 }
 
 }  // namespace
@@ -47,20 +90,24 @@ Result<FleetChanges> FleetChanges::of(const Arguments& arguments) {
 }
 
 Result<void> FleetChanges::compare_folders() {
-  const ReadWatch unwatched([](const std::string&) {});  // An earlier output may be among the files.
   for (const std::string& folder : {old_folder_, operands_.front()}) {
-    std::error_code error;
-    for (std::filesystem::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-      if (at->path().filename() == ".git") at.disable_recursion_pending();
-      if (std::error_code ignored; !at->is_regular_file(ignored) || at->path().filename() == ".git") continue;
-      const std::string path = in_other_folder(at->path(), folder, operands_.front());
-      const auto was = read_earlier(path, most_import_bytes);
-      const auto is = read_text(path, most_import_bytes);
-      if (!was || !is || *was != *is) paths_.insert(path);
+    const auto files = files_below(folder);
+    if (!files) return fail(files.error());
+    for (const std::filesystem::path& file : *files) {
+      const std::string path = in_other_folder(file, folder, operands_.front());
+      if (!are_equal_files(path_in_old_folder(path), path)) paths_.insert(path);
     }
-    if (error) return fail(Place{}, "cannot read " + shown(folder) + ": " + error.message());
   }
   return {};
+}
+
+std::optional<std::string> FleetChanges::earlier_text(const std::string& path) const {
+  if (!git_ && !is_plain_file(path_in_old_folder(path))) return std::nullopt;
+  return whole_text(read_earlier(path, most_import_bytes));
+}
+
+std::optional<std::string> FleetChanges::todays_text(const std::string& path) {
+  return is_plain_file(path) ? whole_text(read_text(path, most_import_bytes)) : std::nullopt;
 }
 
 std::string FleetChanges::path_in_old_folder(const std::string& path) const { return in_other_folder(path, operands_.front(), old_folder_); }
@@ -70,6 +117,7 @@ std::string FleetChanges::todays_path(const std::string& earlier) const {
 }
 
 Result<std::string> FleetChanges::read_earlier(const std::string& path, std::size_t limit) const {
+  if (!git_ && !is_plain_file(path_in_old_folder(path))) return fail(Place{}, "cannot read " + shown(path_in_old_folder(path)));
   if (!git_) return read_text(path_in_old_folder(path), limit);
   auto text = git_->read(path, limit);
   if (!text || !*text) return fail(Place{}, "git has no " + shown(path));

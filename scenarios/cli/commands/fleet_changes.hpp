@@ -22,6 +22,9 @@ class FleetChanges {
   const std::set<std::string>& paths() const { return paths_; }           // Added, changed or deleted.
 
   std::string path_in_old_folder(const std::string& path) const;  // Only for two folders.
+  // A side's text of a changed file. Nothing if that side lacks the file or cannot read all of it.
+  std::optional<std::string> earlier_text(const std::string& path) const;
+  static std::optional<std::string> todays_text(const std::string& path);
   std::string todays_path(const std::string& earlier) const;
   bool existed(const std::string& path) const;
   // The files of the cluster that this file described. Empty if it described none.

@@ -33,6 +33,7 @@ void check_compare(const Arguments& arguments, const Wrong& wrong) {
   if (arguments.operands.empty()) return;
   if (arguments.operands.size() > 100) wrong("nines compare takes up to 100 scenarios");
   if (arguments.enforce && !arguments.gate) wrong("--enforce needs --policy safety or --gate");
+  if (arguments.gates.counts_all_changes && !arguments.gate) wrong("--all-changes needs --policy safety or --gate");
   const auto needs_policy = [&](const std::string& word) { return !arguments.gate || !word.starts_with(change_prefix); };
   if (!arguments.gates.policy && (arguments.gates.is_in_place || std::ranges::any_of(arguments.gates.confirmed, needs_policy)))
     wrong("--confirm and --in-place need --policy safety");

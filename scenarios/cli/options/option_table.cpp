@@ -361,6 +361,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"tolerance", "METRIC=AMOUNT", "how much worse a metric may be, such as cost.month=5% or failover.p99=500ms; may be repeated", of_compare,
        tolerances(a.gates.tolerances), Option::recorded},
       {"enforce", "", "end with exit code 7 if a change that may matter is not judged, until --confirm names it", of_compare, flag(a.enforce), Option::recorded},
+      {"all-changes", "", "count every unknown change as one that may matter, also outside data, quorum and capacity", of_compare,
+       flag(a.gates.counts_all_changes), Option::recorded},
       {"strict", "", "end with exit code 7 if a difference is uncertain or a metric cannot be compared", of_compare, flag(a.gates.strict), Option::recorded},
       {"full", "", "print every row of the table, and all details below it", of_sweeps, flag(a.full), Option::in_output},
       {"full", "", "print all figures with their intervals and methods below the answer", of_showing & ~of_sweeps, flag(a.full), Option::in_output},

@@ -1,6 +1,8 @@
 #include "scenarios/compare/files/account.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -12,8 +14,12 @@
 #include "scenarios/compare/files/change_rules.hpp"
 #include "scenarios/compare/files/raw_differences.hpp"
 #include "scenarios/compare/files/reach.hpp"
+#include "scenarios/compare/files/same_effect.hpp"
+#include "scenarios/compare/files/subject.hpp"
 #include "scenarios/compare/files/value_rules.hpp"
 #include "scenarios/compare/head_places.hpp"
+#include "scenarios/compare/unjudged.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -62,41 +68,70 @@ class SpotOwners {
 
 class Accountant {
  public:
-  Accountant(const Basis& base, const Basis& head)
+  // `release` is that of the brokers after the change. It may be assumed, or empty.
+  Accountant(const Basis& base, const Basis& head, std::string release, const Catalogs& catalogs,
+             Caution caution)
       : base_(base),
         head_(head),
+        release_(std::move(release)),
+        caution_(caution),
         before_(raw_tree_of(base)),
         after_(raw_tree_of(head)),
-        old_reach_(reach_of(before_, base.servers)),
-        new_reach_(reach_of(after_, head.servers)),
+        old_reach_(reach_of(before_, base.servers, mentions())),
+        new_reach_(reach_of(after_, head.servers, mentions())),
         unique_(after_),
-        differences_(raw_differences(before_, after_)) {
+        differences_(raw_differences(before_, after_)),
+        same_effect_(differences_, head, release_, catalogs) {
     for (const RawDifference& one : differences_)
       if (!inert_change(one)) owners_.add(one);
   }
 
   const std::vector<RawDifference>& differences() const { return differences_; }
 
-  FileChange assess(const RawDifference& one, const Examined& checked, const Examined& idle) const {
+  FileChange assess(const RawDifference& one, const ReadValues& read) const {
     using enum FileChange::Status;
     if (auto change = inert_change(one)) return *change;
-    const bool is_apart = is_bystander(one.part);
-    if (auto harm = harm_of(one); harm && !is_apart && !has_only_moved(one, differences_))
+    const bool is_apart = is_bystander(one.part());
+    if (auto harm = harm_of(one, head_.release); harm && !is_apart && !has_only_moved(one, differences_))
       return {harmful, *harm};
     if (is_of_release(one, base_, head_)) return {judged, "it is the brokers' release"};
     const bool is_read_in_part = rule_for(change_rules().read_in_part, one.key) != nullptr;
-    if (!is_read_in_part && owners_.is_examined(one, checked)) return {judged, "the checks cover it"};
+    if (!is_read_in_part && owners_.is_examined(one, read.judged)) return {judged, "the checks cover it"};
     if (unique_.is_taken(one)) return {may_matter, "its port is already in use"};
     if (is_apart) return {minor, "it belongs to another program"};
     if (is_single_copy(one)) return {may_matter, "it asks for only one copy"};
+    if (is_obsolete(one, head_.release)) return {minor, "this release ignores it"};
     if (const ChangeRule* rule = lenient_rule_for(one); rule != nullptr && !is_selected_label(one))
       return {minor, rule->why};
+    if (auto reason = why_harmless(one, read)) return {minor, std::move(*reason)};
     if (is_read_in_part) return {may_matter, "nines models only a part of its effect"};
     return {may_matter,
-            owners_.is_examined(one, idle) ? "it moves no judged figure" : "nines does not read it"};
+            owners_.is_examined(one, read.idle) ? "it moves no judged figure" : "nines does not read it"};
   }
 
  private:
+  Mentions mentions() const {
+    return caution_ == Caution::all_changes ? Mentions::all : Mentions::of_subject;
+  }
+
+  // A text such as a command has one place for all its flags, so that place says nothing about a new flag.
+  bool is_restated(const RawDifference& one, const ReadValues& read) const {
+    if (!one.was.empty() && !one.is.empty()) return false;
+    if (std::ranges::any_of(one.was.empty() ? one.is : one.was, &RawValue::is_inside_text)) return false;
+    return owners_.is_examined(one, read.restated) && !owners_.is_examined(one, read.idle);
+  }
+
+  std::optional<std::string> why_harmless(const RawDifference& one, const ReadValues& read) const {
+    if (caution_ == Caution::all_changes || is_selected_label(one)) return std::nullopt;
+    if (auto reason = same_effect_.reason_for(one)) return reason;
+    if (is_restated(one, read)) return "another key gives the same value";
+    if (auto reason = why_safe_direction(one, before_, after_)) return reason;
+    // The logins and the ports of a store are part of the brokers' connection to it.
+    const bool is_of_store = old_reach_.stores.contains(one.part()) || new_reach_.stores.contains(one.part());
+    if (is_of_store && rule_for(change_rules().unrelated, one.key) == nullptr) return std::nullopt;
+    return why_unrelated(one, before_, after_);
+  }
+
   std::optional<FileChange> inert_change(const RawDifference& one) const {
     if (std::ranges::all_of(one.was, &RawValue::is_overridden) &&
         std::ranges::all_of(one.is, &RawValue::is_overridden))
@@ -118,10 +153,13 @@ class Accountant {
   }
 
   const Basis &base_, &head_;
+  std::string release_;
+  Caution caution_;
   RawTree before_, after_;
   BrokerReach old_reach_, new_reach_;
   UniqueValues unique_;
   std::vector<RawDifference> differences_;
+  SameEffect same_effect_;
   SpotOwners owners_;
 };
 
@@ -145,7 +183,9 @@ void judge_equal_services(const std::vector<RawDifference>& differences, std::ve
 void describe(const RawDifference& one, FileChange& change) {
   const std::string& part = one.shown.front();
   std::string path;
-  for (std::size_t i = 1; i < one.shown.size(); ++i)
+  // A new container or volume is one change. A harmful setting in it keeps a name of its own.
+  const bool is_of_item = one.item_depth > 0 && change.status != FileChange::Status::harmful;
+  for (std::size_t i = 1; i < (is_of_item ? one.item_depth : one.shown.size()); ++i)
     path += (i == 1 || one.shown[i].starts_with('[') ? ""
              : one.shown[i].starts_with('-')         ? " "
                                                      : ".") +
@@ -156,6 +196,45 @@ void describe(const RawDifference& one, FileChange& change) {
   if (change.name.empty()) change.name = "a line";
   change.section = !part.empty() ? part : one.shown.size() > 1 ? one.shown[1] : change.name;
   change.action = one.was.empty() ? "added" : one.is.empty() ? "removed" : "changed";
+}
+
+std::string brokers_release(const Source& source) {
+  const std::string& named = source.inputs().basis->release;
+  return named.empty() ? product_of(source.scenario().clusters.front()).release : named;
+}
+
+// `place_in_head` finds the line for a value that was removed.
+std::vector<FileChange> changes_of(const Accountant& accountant, const ReadValues& read,
+                                   const std::function<Place(const Place&)>& place_in_head) {
+  const std::vector<RawDifference>& differences = accountant.differences();
+  std::vector<FileChange> assessed;
+  assessed.reserve(differences.size());
+  for (const RawDifference& one : differences) assessed.push_back(accountant.assess(one, read));
+  judge_equal_services(differences, assessed);
+
+  // Differences of one name, such as all values of a new resource, are one change. The gravest decides.
+  std::vector<FileChange> changes;
+  std::map<std::string, std::size_t> index_of;
+  for (std::size_t i = 0; i < differences.size(); ++i) {
+    const RawDifference& one = differences[i];
+    FileChange& change = assessed[i];
+    describe(one, change);
+    const auto [known, is_new] = index_of.emplace(change.name, changes.size());
+    if (is_new) changes.emplace_back();
+    FileChange& joined = changes[known->second];
+    if (!is_new && change.action != joined.action) change.action = joined.action = "changed";
+    if (!is_new && change.status <= joined.status) continue;
+    change.place = one.is.empty() ? place_in_head(one.was.front().place) : one.is.front().place;
+    joined = std::move(change);
+  }
+  if (differences.size() >= most_differences)
+    changes.push_back({FileChange::Status::may_matter, "there are too many to compare", "further values",
+                       "further values", "changed"});
+  std::vector<std::string> names;
+  std::ranges::transform(changes, std::back_inserter(names), &FileChange::name);
+  const Confirmations words(names);
+  for (FileChange& change : changes) change.word = words.of(change.name);
+  return changes;
 }
 
 }  // namespace
@@ -177,35 +256,28 @@ bool have_files(const Source& base, const Source& head) {
   return has_files(base) && has_files(head);
 }
 
-std::vector<FileChange> file_changes(const Source& base, const Source& head, const Examined& judged,
-                                     const Examined& idle) {
+std::vector<FileChange> file_changes(const Source& base, const Source& head, const ReadValues& read,
+                                     Caution caution) {
   const Basis &before = *base.inputs().basis, &after = *head.inputs().basis;
   if (before.digests == after.digests) return {};
-  const Accountant accountant(before, after);
-  const std::vector<RawDifference>& differences = accountant.differences();
-  std::vector<FileChange> assessed;
-  assessed.reserve(differences.size());
-  for (const RawDifference& one : differences) assessed.push_back(accountant.assess(one, judged, idle));
-  judge_equal_services(differences, assessed);
-
-  // Differences of one name, such as all values of a new resource, are one change. The gravest decides.
   HeadPlaces places(base, head);
-  std::vector<FileChange> changes;
-  std::map<std::string, std::size_t> index_of;
-  for (std::size_t i = 0; i < differences.size(); ++i) {
-    const RawDifference& one = differences[i];
-    FileChange& change = assessed[i];
-    describe(one, change);
-    const auto [known, is_new] = index_of.emplace(change.name, changes.size());
-    if (is_new) changes.emplace_back();
-    if (!is_new && change.status <= changes[known->second].status) continue;
-    change.place = one.is.empty() ? places.of(one.was.front().place) : one.is.front().place;
-    changes[known->second] = std::move(change);
-  }
-  if (differences.size() >= most_differences)
-    changes.push_back({FileChange::Status::may_matter, "there are too many to compare", "further values",
-                       "further values", "changed"});
+  return changes_of({before, after, brokers_release(head), head.catalogs(), caution}, read,
+                    [&](const Place& place) { return places.of(place); });
+}
+
+std::vector<FileChange> dangerous_settings(const Source& cluster) {
+  std::vector<FileChange> changes = changes_of(
+      {Basis{}, *cluster.inputs().basis, brokers_release(cluster), cluster.catalogs(), Caution::subject}, {},
+      std::identity());
+  std::erase_if(changes, [](const FileChange& one) { return one.status != FileChange::Status::harmful; });
   return changes;
+}
+
+std::vector<FileChange> stray_changes(const SourceFile& before, const SourceFile& after, Caution caution) {
+  Basis base, head;
+  base.files = {before};
+  head.files = {after};
+  return changes_of({base, head, "", embedded_catalogs(), caution}, {}, std::identity());
 }
 
 }  // namespace nines::scenarios

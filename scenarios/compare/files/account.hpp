@@ -1,4 +1,5 @@
-// Accounts for each difference between the files of two deployments. What no rule covers may matter.
+// Accounts for each difference between the files of two deployments. What no rule covers may matter,
+// unless it lies outside data, quorum and capacity.
 //
 //   Basis --raw_tree_of()--> RawTree --raw_differences()--> RawDifference --rules, reach--> FileChange
 #pragma once
@@ -23,6 +24,7 @@ struct FileChange {
   std::string section{};  // The resource, the service, or the first key.
   std::string action{};   // "added", "removed" or "changed".
   Place place{};          // In HEAD.
+  std::string word{};     // For --confirm. Empty: confirmation_of(name).
 
   std::string text() const;
 };
@@ -36,8 +38,24 @@ struct Examined {
 
 bool have_files(const Source& base, const Source& head);
 
-// It needs have_files(). `idle` are the values that were read, but whose change moves no judged figure.
-std::vector<FileChange> file_changes(const Source& base, const Source& head, const Examined& judged,
-                                     const Examined& idle);
+// What the other checks know about the values that the import has read.
+struct ReadValues {
+  Examined judged;
+  Examined idle;      // Their change moves no judged figure.
+  Examined restated;  // The cluster has the same value on both sides.
+};
+
+// Which unknown changes may matter: those that can affect data, quorum or capacity, or all of them.
+enum class Caution : std::uint8_t { subject, all_changes };
+
+// It needs have_files().
+std::vector<FileChange> file_changes(const Source& base, const Source& head, const ReadValues& read,
+                                     Caution caution);
+
+// The settings of a new cluster that would be harmful as a change. It needs have_files().
+std::vector<FileChange> dangerous_settings(const Source& cluster);
+
+// The changes of a file that belongs to no cluster. A text is empty if that side lacks the file.
+std::vector<FileChange> stray_changes(const SourceFile& before, const SourceFile& after, Caution caution);
 
 }  // namespace nines::scenarios

@@ -6,6 +6,7 @@
 
 #include "scenarios/import/kubernetes/programs.hpp"
 #include "scenarios/run/source/resources.hpp"
+#include "scenarios/text/release.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -16,6 +17,13 @@ std::vector<std::string> texts_below(const Node& node, const char* key, const ch
   return texts;
 }
 
+std::vector<std::pair<std::string, std::string>> names_below(const Node& rule) {
+  std::vector<std::pair<std::string, std::string>> names;
+  if (const Node* map = rule.find("names"))
+    for (const Node::Entry& entry : map->entries) names.emplace_back(entry.key, entry.value.text);
+  return names;
+}
+
 ChangeRuleList rules_below(const Node& root, const char* key) {
   ChangeRuleList rules;
   for (const Node& rule : items_below(root, {key}))
@@ -23,7 +31,11 @@ ChangeRuleList rules_below(const Node& root, const char* key) {
                      .except = texts_below(rule, "except", "/*"),
                      .why = text_below(rule, {"why"}),
                      .safe = texts_below(rule, "safe"),
-                     .usual = text_below(rule, {"default"})});
+                     .usual = text_below(rule, {"default"}),
+                     .words = texts_below(rule, "words"),
+                     .since = text_below(rule, {"since"}),
+                     .before = text_below(rule, {"before"}),
+                     .names = names_below(rule)});
   return rules;
 }
 
@@ -41,7 +53,16 @@ ChangeRules read_change_rules() {
           .may_be_added = rules_below(root, "mayBeAdded"),
           .minor = rules_below(root, "minor"),
           .configure_no_program = rules_below(root, "configureNoProgram"),
-          .supporting_images = texts_below(root, "supportingImages")};
+          .renamed = rules_below(root, "renamed"),
+          .quantities = rules_below(root, "quantities"),
+          .safe_to_raise = rules_below(root, "safeToRaise"),
+          .safe_to_add = rules_below(root, "safeToAdd"),
+          .unrelated = rules_below(root, "unrelated"),
+          .have_areas = rules_below(root, "haveAreas"),
+          .other_areas = rules_below(root, "otherAreas"),
+          .supporting_images = texts_below(root, "supportingImages"),
+          .subject_words = texts_below(root, "subjectWords"),
+          .subject_resources = texts_below(root, "subjectResources")};
 }
 
 }  // namespace
@@ -51,6 +72,12 @@ bool ChangeRule::covers(const std::string& key) const {
     return ::fnmatch(pattern.c_str(), key.c_str(), FNM_NOESCAPE) == 0;
   };
   return std::ranges::any_of(keys, matches) && std::ranges::none_of(except, matches);
+}
+
+bool ChangeRule::holds_for(const std::string& release) const {
+  const std::vector<int> numbers = numbers_of_release(release);
+  return (since.empty() || numbers >= numbers_of_release(since)) &&
+         (before.empty() || numbers < numbers_of_release(before));
 }
 
 const ChangeRules& change_rules() {

@@ -13,8 +13,10 @@ namespace nines::scenarios {
 struct TextPlace {
   Place holder;
   bool has_own_lines = false;  // Line n of the text is line `holder.line + n` of the file.
+  bool hides_keys = false;     // The text may be a secret that only looks like settings.
 
   RawValue value(std::string text, int line) const;
+  RawTree& child(RawTree& tree, const std::string& key) const;  // It is shown only if it is surely a key.
 };
 
 bool is_plain_key(std::string_view text);  // Such as "log.level".
@@ -22,7 +24,8 @@ bool is_plain_key(std::string_view text);  // Such as "log.level".
 // Quotes keep a word together, except around the script of `sh -c`.
 std::vector<std::string> command_words(std::string_view line);
 
-void add_command(const std::vector<RawValue>& words, RawTree& tree);  // Each flag becomes a child.
+// Each flag becomes a child.
+void add_command(const std::vector<RawValue>& words, bool hides_keys, RawTree& tree);
 void add_lines(std::string_view text, const TextPlace& place, RawTree& tree);
 
 }  // namespace nines::scenarios

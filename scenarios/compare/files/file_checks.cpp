@@ -19,7 +19,15 @@ const char* key_of_status(FileChange::Status status) {
   return "harmful";
 }
 
+std::string word_for(const FileChange& change) {
+  return change.word.empty() ? confirmation_of(change.name) : change.word;
+}
+
 }  // namespace
+
+Caution caution_of(const GateRules& rules) {
+  return rules.counts_all_changes ? Caution::all_changes : Caution::subject;
+}
 
 Check check_of_harm(const FileChange& change, const GateRules& rules) {
   const analysis::Gate::Row row{
@@ -27,7 +35,7 @@ Check check_of_harm(const FileChange& change, const GateRules& rules) {
   const std::string summary = fmt::format("{} is {}: {}", change.name, change.action, change.reason);
   Check check = failed_check("the change of " + change.name + " is safe", summary, change.text(), row);
   check.gate.place = change.place;
-  ask_for_confirmation(rules, confirmation_of(change.name), check);
+  ask_for_confirmation(rules, word_for(change), check);
   return check;
 }
 
@@ -40,7 +48,8 @@ Unjudged unjudged_of(const FileChange& change) {
                    .counts = false},
           .weight = is_minor ? Unjudged::Weight::minor : Unjudged::Weight::may_matter,
           .name = change.name,
-          .section = change.section};
+          .section = change.section,
+          .word = change.word};
 }
 
 analysis::Sheet sheet_of(const std::vector<FileChange>& changes) {
@@ -53,25 +62,30 @@ analysis::Sheet sheet_of(const std::vector<FileChange>& changes) {
   sheet.columns.push_back({"confirm", "", ""});
   for (const FileChange& one : changes) {
     const std::string where = one.place.file + (one.place.line > 0 ? fmt::format(":{}", one.place.line) : "");
-    sheet.rows.push_back({{key_of_status(one.status)},
-                          {one.name},
-                          {one.action},
-                          {where},
-                          {one.reason},
-                          {confirmation_of(one.name)}});
+    sheet.rows.push_back(
+        {{key_of_status(one.status)}, {one.name}, {one.action}, {where}, {one.reason}, {word_for(one)}});
   }
   return sheet;
 }
 
-void add_uncompared_files(const std::vector<std::string>& paths, const char* action, const char* reason,
-                          const GateRules& rules, Gated& gated) {
-  if (paths.empty()) return;
-  std::vector<Unjudged> changes;
-  changes.reserve(paths.size());
-  for (const std::string& path : paths)
-    changes.push_back(unjudged_of(
-        {FileChange::Status::may_matter, reason, analysis::plain(path), "", action, {path, 1, 1}}));
-  put_unjudged(std::move(changes), rules, gated);
+FileChange change_of_file(const std::string& path, const char* action, FileChange::Status status,
+                          const char* reason) {
+  return {status, reason, analysis::plain(path), "", action, {path, 1, 1}};
+}
+
+void add_to_gate(const std::vector<FileChange>& changes, const GateRules& rules, Gated& gated) {
+  std::vector<Unjudged> listed;
+  for (const FileChange& change : changes) {
+    if (change.status != FileChange::Status::harmful) {
+      listed.push_back(unjudged_of(change));
+      continue;
+    }
+    Check check = check_of_harm(change, rules);
+    gated.confirmed += check.is_confirmed ? 1 : 0;
+    gated.gates.insert(gated.gates.begin(), std::move(check.gate));
+  }
+  if (listed.empty()) return;
+  put_unjudged(std::move(listed), rules, gated);
   for (Check& check : unjudged_checks(gated, rules)) gated.gates.push_back(std::move(check.gate));
 }
 

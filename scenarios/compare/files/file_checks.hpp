@@ -12,8 +12,14 @@ Check check_of_harm(const FileChange& change, const GateRules& rules);  // It fa
 Unjudged unjudged_of(const FileChange& change);
 analysis::Sheet sheet_of(const std::vector<FileChange>& changes);
 
-// Lists whole files as changes that may matter. `gated` must have no other changes that are not judged.
-void add_uncompared_files(const std::vector<std::string>& paths, const char* action, const char* reason,
-                          const GateRules& rules, Gated& gated);
+Caution caution_of(const GateRules& rules);
+
+// A change of a whole file.
+FileChange change_of_file(const std::string& path, const char* action, FileChange::Status status,
+                          const char* reason);
+
+// Harmful changes get a check each, and the others are listed. If there are such others, `gated` must have no
+// changes yet that are not judged.
+void add_to_gate(const std::vector<FileChange>& changes, const GateRules& rules, Gated& gated);
 
 }  // namespace nines::scenarios

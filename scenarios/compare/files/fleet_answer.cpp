@@ -1,6 +1,7 @@
 #include "scenarios/compare/files/fleet_answer.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -45,7 +46,15 @@ void add_rows_of_file(const std::string& path, const analysis::Sheet& part,
   }
 }
 
+std::vector<std::string> names_of_files(std::vector<std::string> paths) {
+  for (std::string& path : paths) path = analysis::plain(path);
+  return paths;
+}
+
 }  // namespace
+
+FleetAnswer::FleetAnswer(GateRules rules, const std::vector<std::string>& paths)
+    : rules_(std::move(rules)), words_(names_of_files(paths)) {}
 
 void FleetAnswer::add(const std::string& path, const char* action, const Gated& gated,
                       const analysis::Book& book) {
@@ -68,12 +77,9 @@ void FleetAnswer::add_error(const std::string& path) {
 }
 
 void FleetAnswer::add_deleted(const std::string& path, const char* action) {
-  const FileChange change{FileChange::Status::harmful,
-                          "nines no longer finds its cluster",
-                          analysis::plain(path),
-                          "",
-                          action,
-                          {path, 1, 1}};
+  FileChange change =
+      change_of_file(path, action, FileChange::Status::harmful, "nines no longer finds its cluster");
+  change.word = words_.of(change.name);
   const Check check = check_of_harm(change, rules_);
   Gated gated = gated_by(check.gate);
   gated.confirmed = check.is_confirmed ? 1 : 0;
@@ -84,10 +90,19 @@ void FleetAnswer::add_deleted(const std::string& path, const char* action) {
                       gated});
 }
 
-void FleetAnswer::add_stray_file(const std::string& path, const char* action) {
-  const char* reason = "to have it compared, name it under 'from:' in the scenario of its cluster";
+void FleetAnswer::add_regrouped(const std::string& path) {
+  const analysis::Gate gate{
+      .text = "its resources are unchanged", .verdict = analysis::Verdict::passed, .place = {path, 1, 1}};
+  members_.push_back({path, "changed", "Passed: resources have only moved between files.", gated_by(gate)});
+  ++regrouped_files_;
+}
+
+void FleetAnswer::add_stray_file(const std::string& path, const char* action, FileChange::Status status,
+                                 const std::string& reason) {
+  FileChange change = change_of_file(path, action, status, reason.c_str());
+  change.word = words_.of(change.name);
   Gated gated;
-  add_uncompared_files({path}, action, reason, rules_, gated);
+  add_to_gate({change}, rules_, gated);
   members_.push_back({path, action, "This file belongs to no cluster.", gated});
   ++stray_files_;
 }
@@ -133,8 +148,9 @@ analysis::Book FleetAnswer::book() const {
   book.verdict = verdict_key(analysis::worst(all.gates));
   book.title = book.answer.title = title(all);
   const auto unchanged = std::ranges::count(members_, not_changed, &Member::action);
-  book.answer.sentences = {
-      fmt::format("{}; {} unchanged.", analysis::number_of(clusters(), "cluster", "clusters"), unchanged)};
+  if (const std::size_t clusters = members_.size() - stray_files_ - regrouped_files_; clusters > 0)
+    book.answer.sentences = {
+        fmt::format("{}; {} unchanged.", analysis::number_of(clusters, "cluster", "clusters"), unchanged)};
   analysis::AnswerTable& table = book.answer.table;
   table.headings = {{"File"}, {"Change"}, {"Result"}};
   for (const auto& [path, action, sentence, own] : members_) {

@@ -3,26 +3,30 @@
 
 #include <cstddef>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "scenarios/compare/files/account.hpp"
 #include "scenarios/compare/gate.hpp"
+#include "scenarios/compare/unjudged.hpp"
 
 namespace nines::scenarios {
 
 // An `action` is "added", "changed" or "removed".
 class FleetAnswer {
  public:
-  explicit FleetAnswer(GateRules rules) : rules_(std::move(rules)) {}
+  // `paths` are those of all changed files.
+  FleetAnswer(GateRules rules, const std::vector<std::string>& paths);
 
   void add(const std::string& path, const char* action, const Gated& gated, const analysis::Book& book);
   void add_unchanged(const std::string& path);
   void add_error(const std::string& path);
   void add_deleted(const std::string& path, const char* action);
-  void add_stray_file(const std::string& path, const char* action);
+  void add_regrouped(const std::string& path);  // Resources have moved into or out of it, unchanged.
+  void add_stray_file(const std::string& path, const char* action, FileChange::Status status,
+                      const std::string& reason);
 
-  std::size_t clusters() const { return members_.size() - stray_files_; }
-  Gated gated() const;  // The suite of each check is its file.
+  bool is_empty() const { return members_.size() == stray_files_; }  // It has nothing but stray files.
+  Gated gated() const;                                               // The suite of each check is its file.
   analysis::Book book() const;
 
  private:
@@ -34,8 +38,10 @@ class FleetAnswer {
   std::string title(const Gated& all) const;
 
   GateRules rules_;
+  Confirmations words_;
   std::vector<Member> members_;
   std::size_t stray_files_ = 0;
+  std::size_t regrouped_files_ = 0;
 };
 
 }  // namespace nines::scenarios

@@ -14,7 +14,14 @@ bool has_content(const RawTree& tree) {
 
 // If `{}` is filled, the difference is what it is filled with.
 std::vector<RawValue> values_to_compare(const RawTree& tree, const RawTree& other) {
-  return !has_content(tree) && has_content(other) ? std::vector<RawValue>() : tree.values;
+  if (!has_content(tree) && has_content(other)) return {};
+  // The order of items matters only among those that both sides have.
+  std::vector<RawValue> values = tree.values;
+  if (tree.is_ordered)
+    std::erase_if(values, [&](const RawValue& name) {
+      return tree.children.contains(name.text) && !other.children.contains(name.text);
+    });
+  return values;
 }
 
 // Lists of one length are compared by position. Otherwise the common beginning and end are dropped.
@@ -57,9 +64,11 @@ class TreeComparison {
   void add(const std::string& key, const RawTree& base, const RawTree& head, RawDifference here) {
     if (all_.size() >= most_differences) return;
     const RawTree& present = &head == &absent_ ? base : head;
-    if (here.shown.empty()) here.part = key;
     if (here.shown.empty() || !present.shown.empty()) here.shown.push_back(present.shown);
-    here.key += present.word + '/';
+    static_cast<KeyPath&>(here) = here.below(key, present);
+    const bool is_item = present.word == "#" && !present.shown.empty() && here.steps.size() > 1;
+    if (is_item && here.item_depth == 0 && (&base == &absent_ || &head == &absent_))
+      here.item_depth = here.shown.size();
     std::vector<RawValue> was = values_to_compare(base, head);
     std::vector<RawValue> is = values_to_compare(head, base);
     drop_common_values(was, is);
@@ -79,10 +88,8 @@ class TreeComparison {
 }  // namespace
 
 std::vector<RawDifference> raw_differences(const RawTree& base, const RawTree& head) {
-  RawDifference root;
-  root.key = root.common_key = "/";
   TreeComparison comparison;
-  comparison.add_children(base, head, root);
+  comparison.add_children(base, head, {});
   return comparison.take();
 }
 

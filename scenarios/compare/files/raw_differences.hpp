@@ -5,17 +5,18 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/compare/files/raw_tree.hpp"
+#include "scenarios/compare/files/key_path.hpp"
 
 namespace nines::scenarios {
 
-struct RawDifference {
-  std::string part;                // Its key in the root.
-  std::vector<std::string> shown;  // The part's name, which may be empty, and the keys that may be printed.
-  std::string key;                 // For patterns: "/statefulset/spec/replicas/".
-  std::string common_key;          // The beginning of `key` that both sides have.
-  std::vector<RawValue> was, is;   // Only the values that differ. At most one of the lists is empty.
+struct RawDifference : KeyPath {
+  std::vector<std::string> shown{};  // The part's name, which may be empty, and the keys that may be printed.
+  std::string common_key = "/";      // The beginning of `key` that both sides have.
+  // If it lies in an item that only one side has, such as a container: how many of `shown` name that item.
+  std::size_t item_depth = 0;
+  std::vector<RawValue> was{}, is{};  // Only the values that differ. At most one of the lists is empty.
 
+  const std::string& part() const { return steps.front(); }
   bool is_of_whole_part() const { return common_key == "/" && !shown.front().empty(); }
 };
 

@@ -24,6 +24,12 @@ bool holds_command(const RawTree& tree) {
   return ends_with_any(tree.word, {"command", "entrypoint", "args", "flags", "opts", "options"});
 }
 
+bool holds_settings(const RawTree& tree) {
+  return holds_command(tree) ||
+         ends_with_any(tree.word, {"config", "configuration", "conf", "cfg", "properties", "ini", "toml",
+                                   "hcl", "yaml", "yml", "json", "env", "sh", "content", "values", "script"});
+}
+
 RawTree& named_child(RawTree& tree, const std::string& key, std::string shown, std::string word) {
   RawTree& child = tree.children[key];
   child.shown = std::move(shown);
@@ -82,7 +88,9 @@ class RawTreeBuilder {
     const auto is_yaml = [](const Node& one) { return !one.items.empty() || is_configuration(one); };
     RawTree& others = named_child(root, "file", "", "file");
     if (!documents || std::ranges::none_of(*documents, is_yaml))
-      return add_lines(file.text, {{file.name, 0, 0}, true}, others);
+      return add_lines(file.text,
+                       {{file.name, 0, 0}, true, hints_at_secret(file.name.substr(file.name.rfind('/') + 1))},
+                       others);
     std::size_t index = 0;
     for (const Node& document : *documents)
       if (!add_resources(document, "", root) && !add_services(document, root))
@@ -90,7 +98,8 @@ class RawTreeBuilder {
   }
 
   void add(const Node& node, RawTree& tree) {
-    for (const Node::Entry& entry : node.entries) add(entry.value, tree.child(entry.key));
+    for (const Node::Entry& entry : node.entries)
+      add(entry.value, texts_.empty() ? tree.child(entry.key) : texts_.back().child(tree, entry.key));
     if (!node.items.empty()) return add_list(node, tree);
     if (node.kind == Node::Kind::scalar) return add_scalar(node, tree);
     if (!node.entries.empty()) return;
@@ -127,6 +136,11 @@ class RawTreeBuilder {
   bool add_services(const Node& document, RawTree& root) {
     if (!is_compose(document)) return false;
     for (const auto& [key, place, value] : document.entries) {
+      if ((key == "configs" || key == "secrets") && !value.entries.empty()) {
+        for (const auto& [name, ignored, content] : value.entries)
+          add(content, named_child(root, key + ' ' + name, "", "compose").child(key).child(name));
+        continue;
+      }
       if (key != "services") {
         add(value, named_child(root, "compose", "", "compose").child(key));
         continue;
@@ -143,14 +157,17 @@ class RawTreeBuilder {
     return texts_.back().value(std::move(text), node.place.line);
   }
 
-  TextPlace place_of_text(const Node& node) const {
+  // Only a text that is known to hold settings has keys that may be printed.
+  TextPlace place_of_text(const Node& node, const RawTree& holder) const {
     Place place = value_at(node, "").place;
     const bool is_block = node.quoted && block_starts_.contains({place.file, place.line});
-    return {std::move(place), is_block && node.text.find('\n') != std::string::npos};
+    const bool is_hidden = !texts_.empty() && texts_.back().hides_keys;
+    return {std::move(place), is_block && node.text.find('\n') != std::string::npos,
+            is_hidden || !holds_settings(holder) || hints_at_secret(holder.word)};
   }
 
-  void add_words(const Node& node, std::vector<RawValue>& words) const {
-    const TextPlace place = place_of_text(node);
+  void add_words(const Node& node, const RawTree& holder, std::vector<RawValue>& words) const {
+    const TextPlace place = place_of_text(node, holder);
     for (std::string& word : command_words(node.text)) words.push_back(place.value(std::move(word), 1));
   }
 
@@ -168,14 +185,14 @@ class RawTreeBuilder {
       } else if (has_assignments && key != item.text && is_plain_key(key)) {
         add(scalar_node(item.text.substr(key.size() + 1), item.place), tree.child(key));
       } else if (holds_command(tree) && item.text.find('\n') == std::string::npos) {
-        add_words(item, words);
+        add_words(item, tree, words);
         // Two arguments differ from one that has a blank.
         if (item.text.find(' ') != std::string::npos) tree.values.push_back(value_at(item, " "));
       } else {
         add(item, tree);
       }
     }
-    add_command(words, tree);
+    add_command(words, !texts_.empty() && texts_.back().hides_keys, tree);
   }
 
   void add_named_item(const Node& item, const Node& name, RawTree& list) {
@@ -183,7 +200,8 @@ class RawTreeBuilder {
     const bool is_setting = item.find("value") != nullptr || item.find("content") != nullptr;
     if (!is_setting) tree.word = "#";
     // The order of items matters for init containers, and for a variable that uses an earlier one.
-    if (list.word == "initcontainers") list.values.push_back(value_at(name, name.text));
+    list.is_ordered = list.word == "initcontainers";
+    if (list.is_ordered) list.values.push_back(value_at(name, name.text));
     if (uses_unknown_variable(text_below(item, {"value"}), list))
       tree.values.push_back(value_at(name, "$()"));
     if (item.entries.size() == 1) tree.values.push_back(value_at(name, "{}"));
@@ -200,10 +218,10 @@ class RawTreeBuilder {
       if ((has_lines || node.text.starts_with('{')) && add_yaml(node, tree)) return;
       const bool is_setting =
           ends_with_any(tree.word, {"config", "conf", "properties"}) && !node.text.empty();
-      if (has_lines || is_setting) return add_lines(node.text, place_of_text(node), tree);
+      if (has_lines || is_setting) return add_lines(node.text, place_of_text(node, tree), tree);
       std::vector<RawValue> words;
-      if (holds_command(tree)) add_words(node, words);
-      if (!words.empty()) return add_command(words, tree);
+      if (holds_command(tree)) add_words(node, tree, words);
+      if (!words.empty()) return add_command(words, place_of_text(node, tree).hides_keys, tree);
     }
     tree.values.push_back(value_at(node, node.text));
   }
@@ -212,7 +230,7 @@ class RawTreeBuilder {
     if (node.text.find(':') == std::string::npos) return false;
     const auto documents = read_documents({node.place.file, node.text}, &aliases_);
     if (!documents || !std::ranges::all_of(*documents, is_configuration)) return false;
-    texts_.push_back(place_of_text(node));
+    texts_.push_back(place_of_text(node, tree));
     for (std::size_t i = 0; i < documents->size(); ++i) add((*documents)[i], tree_of_document(i, tree));
     texts_.pop_back();
     return true;
@@ -265,8 +283,14 @@ std::string word_of_key(std::string_view key) {
 }
 
 bool is_secret_word(std::string_view word) {
-  return ends_with_any(word,
-                       {"password", "passwd", "pass", "phrase", "secret", "token", "key", "pem", "cookie"});
+  return ends_with_any(word, {"password", "passwd", "pass", "pwd", "phrase", "secret", "token", "key", "pem",
+                              "cookie", "jaasconfig"});
+}
+
+bool hints_at_secret(std::string_view name) {
+  const std::string word = word_of_key(name);
+  const auto hints = {"pass", "pwd", "secret", "token", "cred", "cookie", "jaas", "keytab", "login", "user"};
+  return std::ranges::any_of(hints, [&](const char* hint) { return word.find(hint) != std::string::npos; });
 }
 
 bool has_texts(const Basis& basis) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "scenarios/compare/files/change_rules.hpp"
+#include "scenarios/compare/files/subject.hpp"
 #include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
@@ -19,24 +20,18 @@ struct PartFacts {
   Kind kind = Kind::other;
   bool has_image = false;
   bool is_of_cluster = false;
+  bool is_store = false;
   std::set<std::string> names{};  // Its own name, and those of its volumes and of the pods that it selects.
-  std::set<std::string> mentions{};  // All words in its values.
+  std::set<std::string> mentions{};  // The words in its values that can make another part one of the cluster.
+  std::set<std::string> other_mentions{};
 };
 
-PartFacts::Kind kind_of_part(const std::string& word) {
+PartFacts::Kind kind_of_part(const std::string& key, const std::string& word) {
+  if (word == "compose" && key != word) return PartFacts::Kind::attachment;  // A config or a secret.
   static const std::set<std::string> programs{"deployment", "statefulset", "pod", compose_service_word};
   static const std::set<std::string> attachments{"configmap", "secret", "service", "persistentvolumeclaim"};
   if (programs.contains(word)) return PartFacts::Kind::program;
   return attachments.contains(word) ? PartFacts::Kind::attachment : PartFacts::Kind::other;
-}
-
-bool serves_cluster(const std::string& repository) {
-  const Image image = image_of(repository);
-  const Software software = software_of_image(image);
-  const auto is_in_name = [&](const std::string& word) { return image.name.find(word) != std::string::npos; };
-  return software.product != nullptr || software.is_coordinator || software.is_search_engine() ||
-         repository.find('$') != std::string::npos ||
-         std::ranges::any_of(change_rules().supporting_images, is_in_name);
 }
 
 void add_mentions(const std::string& text, std::set<std::string>& mentions) {
@@ -51,22 +46,26 @@ void add_mentions(const std::string& text, std::set<std::string>& mentions) {
 }
 
 // `above` is the word of the tree's parent.
-void collect_facts(const RawTree& tree, const std::string& above, PartFacts& part) {
+void collect_facts(const RawTree& tree, const std::string& above, const KeyPath& path, Mentions mentions,
+                   PartFacts& part) {
   const bool is_volume = tree.word == "volumes" || tree.word == "source" || tree.word == "claimname" ||
                          tree.word == "volumesfrom" || above == "hostpath";
   const bool is_alias = tree.word == "hostname" || tree.word == "containername" || tree.word == "aliases";
+  const bool counts = tree.values.empty() || mentions == Mentions::all || !why_unrelated(path);
   for (const RawValue& value : tree.values) {
-    add_mentions(value.text, part.mentions);
+    add_mentions(value.text, counts ? part.mentions : part.other_mentions);
     if (is_volume || is_alias || above == "selector")
       part.names.insert(value.text.substr(0, value.text.find(':')));
     if (above == "image" && tree.word == "repository") {
       part.has_image = true;
       part.is_of_cluster = part.is_of_cluster || serves_cluster(value.text);
+      const Software software = software_of_image(image_of(value.text));
+      part.is_store = part.is_store || software.is_coordinator || software.is_search_engine();
     }
   }
   for (const auto& [key, child] : tree.children) {
-    if (tree.word == "dependson" || child.word == "#") part.mentions.insert(key);
-    collect_facts(child, tree.word, part);
+    if (tree.word == "dependson" ? mentions == Mentions::all : child.word == "#") part.mentions.insert(key);
+    collect_facts(child, tree.word, path.below(key, child), mentions, part);
   }
 }
 
@@ -80,14 +79,15 @@ void collect_selected_labels(const RawTree& tree, std::set<std::string>& labels)
   }
 }
 
-std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std::string>& servers) {
+std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std::string>& servers,
+                                      Mentions mentions) {
   std::vector<PartFacts> parts;
   for (const auto& [key, tree] : root.children) {
-    PartFacts& part = parts.emplace_back(PartFacts{.key = key, .kind = kind_of_part(tree.word)});
+    PartFacts& part = parts.emplace_back(PartFacts{.key = key, .kind = kind_of_part(key, tree.word)});
     const std::string name = key.substr(key.find(' ') + 1);
     part.names.insert(name);
     part.is_of_cluster = std::ranges::count(servers, name) > 0;
-    collect_facts(tree, "", part);
+    collect_facts(tree, "", KeyPath().below(key, tree), mentions, part);
     part.mentions.insert(part.names.begin(), part.names.end());
     const bool is_unknown_program =
         part.kind == PartFacts::Kind::program && !part.has_image && !tree.children.contains("build");
@@ -120,13 +120,28 @@ void follow_mentions(std::vector<PartFacts>& parts) {
 
 }  // namespace
 
-BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers) {
+bool runs_product(const std::string& repository) {
+  return software_of_image(image_of(repository)).product != nullptr;
+}
+
+bool serves_cluster(const std::string& repository) {
+  const Image image = image_of(repository);
+  const Software software = software_of_image(image);
+  const auto is_in_name = [&](const std::string& word) { return image.name.find(word) != std::string::npos; };
+  return software.product != nullptr || software.is_coordinator || software.is_search_engine() ||
+         repository.find('$') != std::string::npos ||
+         std::ranges::any_of(change_rules().supporting_images, is_in_name);
+}
+
+BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers, Mentions mentions) {
   BrokerReach reach;
   collect_selected_labels(root, reach.selected_labels);
-  std::vector<PartFacts> parts = facts_of_parts(root, servers);
+  std::vector<PartFacts> parts = facts_of_parts(root, servers, mentions);
   follow_mentions(parts);
   std::set<std::string> mentioned;
   for (const PartFacts& part : parts) {
+    if (part.is_store) reach.stores.insert(part.key);
+    mentioned.insert(part.other_mentions.begin(), part.other_mentions.end());
     if (part.is_of_cluster || part.kind != PartFacts::Kind::program) continue;
     reach.bystanders.insert(part.key);
     mentioned.insert(part.mentions.begin(), part.mentions.end());

@@ -1,6 +1,7 @@
 // Finds the parts of the files that belong to other programs, such as a client next to the brokers.
 #pragma once
 
+#include <cstdint>
 #include <set>
 #include <string>
 #include <vector>
@@ -14,9 +15,17 @@ struct BrokerReach {
   // share no volume with, and the ConfigMaps, Secrets, claims and Services that only such programs name.
   std::set<std::string> bystanders;
   std::set<std::string> selected_labels;  // The keys of the labels that a selector or a topology uses.
+  std::set<std::string> stores;           // The keys of the parts that run a search engine or a coordinator.
 };
 
+bool runs_product(const std::string& repository);    // Whether the image is that of a known product.
+bool serves_cluster(const std::string& repository);  // Also true for its stores and its tools.
+
+// Which mentions make a program a part of the cluster. One for logins or for the order of starts is not of the
+// gate's subject.
+enum class Mentions : std::uint8_t { of_subject, all };
+
 // `servers` are the names of the workloads and services that the import takes for brokers.
-BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers);
+BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers, Mentions mentions);
 
 }  // namespace nines::scenarios

@@ -1,6 +1,7 @@
 #include "scenarios/compare/files/value_rules.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 
 #include <fmt/format.h>
@@ -27,6 +28,26 @@ bool does_not_fall(const RawDifference& one) {
     return was > 0 && amount_in(now.text, one.key).value_or(0) >= was;  // 0 and -1 often mean "no limit".
   };
   return std::equal(one.was.begin(), one.was.end(), one.is.begin(), one.is.end(), holds);
+}
+
+// Kubernetes refuses a request above its limit.
+bool stays_within_limit(const RawDifference& one, const RawTree& after) {
+  if (one.key.find("/requests/") == std::string::npos) return true;
+  const RawTree* limit = tree_below(one.find_in(after, 2), {"limits", word_of_key(one.steps.back()).c_str()});
+  // Helm merges the values with the chart's own limits, which these files do not show.
+  if (limit == nullptr || limit->values.empty()) return one.part() != "values";
+  return amount_in(one.is.back().text, one.key) <= amount_in(limit->values.back().text, one.key);
+}
+
+bool is_new_replicated_topic(const RawDifference& one, const RawTree& after) {
+  if (!one.is_of_whole_part() || !one.was.empty() || rule_for(change_rules().hold_data, one.key) == nullptr)
+    return false;
+  const RawTree* spec = tree_below(one.find_in(after, one.steps.size() - 1), {"spec"});
+  return std::ranges::any_of(std::array{"replicas", "replicationfactor"}, [&](const char* word) {
+    const RawTree* copies = tree_below(spec, {word});
+    return copies != nullptr && !copies->values.empty() &&
+           read_kubernetes_quantity(copies->values.front().text) > 1;
+  });
 }
 
 std::string value_or_usual(const std::vector<RawValue>& values, std::size_t index, const ChangeRule& rule) {
@@ -63,8 +84,9 @@ bool is_one_value(const std::vector<RawValue>& values) {
                              [&](const RawValue& value) { return value.text == values.front().text; });
 }
 
-std::optional<std::string> harm_of(const RawDifference& one) {
+std::optional<std::string> harm_of(const RawDifference& one, const std::string& release) {
   const ChangeRule* protection = rule_for(change_rules().protections, one.key);
+  if (protection != nullptr && !protection->holds_for(release)) return std::nullopt;
   const ChangeRule* copies = rule_for(change_rules().copies, one.key);
   if (one.is_of_whole_part() && one.is.empty()) {
     const ChangeRule* data = rule_for(change_rules().hold_data, one.key);
@@ -90,8 +112,8 @@ bool has_only_moved(const RawDifference& one, const std::vector<RawDifference>& 
     return std::ranges::equal(a, b, {}, &RawValue::text, &RawValue::text);
   };
   return rule != nullptr && std::ranges::any_of(all, [&](const RawDifference& other) {
-           return are_equal(one.was, other.is) && are_equal(one.is, other.was) && other.part == one.part &&
-                  rule->covers(other.key);
+           return are_equal(one.was, other.is) && are_equal(one.is, other.was) &&
+                  other.part() == one.part() && rule->covers(other.key);
          });
 }
 
@@ -102,6 +124,30 @@ const ChangeRule* lenient_rule_for(const RawDifference& one) {
   for (const ChangeRule& rule : rules.may_be_added)
     if (one.was.empty() && rule.covers(one.key) && !rule.covers(one.common_key)) return &rule;
   return rule_for(rules.minor, one.key);
+}
+
+bool is_obsolete(const RawDifference& one, const std::string& release) {
+  const ChangeRule* protection = rule_for(change_rules().protections, one.key);
+  return protection != nullptr && !protection->holds_for(release);
+}
+
+std::optional<std::string> why_safe_direction(const RawDifference& one, const RawTree& before,
+                                              const RawTree& after) {
+  const ChangeRules& rules = change_rules();
+  const ChangeRule* raised = rule_for(rules.safe_to_raise, one.key);
+  if (raised != nullptr && does_not_fall(one) && stays_within_limit(one, after)) return raised->why;
+  const ChangeRule* added = rule_for(rules.safe_to_add, one.key);
+  if (added != nullptr && one.was.empty()) return added->why;
+  // Without a request, Kubernetes reserves as much as the limit, and nothing if there is no limit either.
+  const bool is_first_request = raised != nullptr && one.was.empty() &&
+                                one.key.find("/requests/") != std::string::npos && one.part() != "values" &&
+                                tree_below(one.find_in(before, 2), {"limits"}) == nullptr;
+  if (is_first_request && stays_within_limit(one, after)) return raised->why;
+  const bool is_unlimited = one.is.empty() && one.key.ends_with("/resources/limits/cpu/") &&
+                            tree_below(one.find_in(after, 2), {"requests", "cpu"}) != nullptr;
+  if (is_unlimited) return "it only gives more room";
+  if (is_new_replicated_topic(one, after)) return "it is new, and has several replicas";
+  return std::nullopt;
 }
 
 UniqueValues::UniqueValues(const RawTree& root) {

@@ -16,13 +16,19 @@ namespace nines::scenarios {
 bool is_one_value(const std::vector<RawValue>& values);  // Also true if it is repeated, or if there is none.
 
 // How the change gives up a protection or copies of the data. Nothing if no rule says that it does.
-std::optional<std::string> harm_of(const RawDifference& one);
+std::optional<std::string> harm_of(const RawDifference& one, const std::string& release);
+bool is_obsolete(const RawDifference& one,
+                 const std::string& release);  // It was a protection in earlier releases.
 
 // Whether an added or removed setting only got another name or place in its resource, and kept its value.
 bool has_only_moved(const RawDifference& one, const std::vector<RawDifference>& all);
 
 // The rule by which the change is only listed, or null.
 const ChangeRule* lenient_rule_for(const RawDifference& one);
+
+// Why a change within the gate's subject takes nothing from the brokers. Nothing if it may.
+std::optional<std::string> why_safe_direction(const RawDifference& one, const RawTree& before,
+                                              const RawTree& after);
 
 // The ports of a deployment that must be unique.
 class UniqueValues {

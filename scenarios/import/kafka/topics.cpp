@@ -31,13 +31,16 @@ struct ReadTopic {
   Topic topic;  // With the values that it takes from the brokers.
   KafkaValues own{};
   Said<int> partitions{}, replicas{};
-  bool is_only_compacted = false;  // It deletes nothing for its age.
+  bool keeps_old_records = false;  // It deletes nothing for its age.
 
   auto kind() const {
     return std::tie(topic.replication, topic.min_replicas, topic.unclean_election, topic.retention,
                     topic.retention_bytes, topic.is_tiered, topic.local_retention);
   }
 };
+
+// A cleanup policy is a list, and an empty one keeps all records (Kafka 4.4, the description of cleanup.policy).
+bool deletes_by_age(const Node& policy) { return policy.flow().find("delete") != std::string::npos; }
 
 class TopicsReader {
  public:
@@ -49,8 +52,8 @@ class TopicsReader {
         of_brokers_(settings_.of_broker(broker)) {
     usual_.partitions = number_of_broker("num.partitions", 1, most_topic_partitions);
     usual_.replicas = number_of_broker("default.replication.factor", 1, most_topic_replicas);
-    usual_.is_only_compacted =
-        value_of_broker(broker, "log.cleanup.policy", inputs).value_or(Node{}).text == "compact";
+    const std::optional<Node> policy = value_of_broker(broker, "log.cleanup.policy", inputs);
+    usual_.keeps_old_records = policy && !deletes_by_age(*policy);
     resolve(usual_);
     offsets_.topic.name = offsets_topic;
     offsets_.partitions = number_of_broker("offsets.topic.num.partitions", 50, most_topic_partitions);
@@ -85,7 +88,7 @@ class TopicsReader {
     read.topic.places.insert(read.topic.places.end(), written.places.begin(), written.places.end());
     resolve(read);
     const Node* policy = config.find("cleanup.policy");
-    read.is_only_compacted = policy != nullptr ? policy->text == "compact" : usual_.is_only_compacted;
+    read.keeps_old_records = policy != nullptr ? !deletes_by_age(*policy) : usual_.keeps_old_records;
     if (read.topic.holds_offsets()) {
       offsets_ = read;
       return;
@@ -100,7 +103,7 @@ class TopicsReader {
   Result<void> finish() {
     for (const ReadTopic& read : topics_) {
       deployment_.topics.push_back(read.topic);
-      if (read.is_only_compacted) deployment_.topics.back().retention = Duration::max();
+      if (read.keeps_old_records) deployment_.topics.back().retention = Duration::max();
     }
     deployment_.topics.insert(deployment_.topics.end(), {usual_.topic, offsets_.topic});
     if (topics_.empty()) assume_topic();

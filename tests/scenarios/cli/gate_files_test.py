@@ -43,6 +43,7 @@ COMPOSE = """services:
   sweeper: {image: "sweeper:1", volumes: ["data:/old"]}
 volumes: {data: {}}
 """
+EVERY_CHANGE = ("--enforce", "--all-changes")
 
 
 def resource(kind, spec):
@@ -92,13 +93,25 @@ class Differences(Folder):
         self.change(0, ETCD, closed, "--enforce", *self.proposed())
         self.assertNotIn("no less safe", self.said)
 
+    def test_a_longer_retention_passes_without_figures_if_it_fits_the_disks(self):
+        bus = """{apiVersion: nines/v1, kind: Scenario, metadata: {name: bus},
+  topology: {regions: [{name: us-east-1, zones: [a, b, c]}],
+             nodePools: {brokers: {zones: us-east-1/*, nodes: 3, type: m6i.large, disk: {type: gp3, size: 100Gi}}}},
+  cluster: {profile: kafka-4, brokers: 3, partitions: 3, replication: 3, load: {throughput: 100KB/s}, footprint: {retention: 2days}}}"""
+        self.change(0, bus, bus.replace("2days", "4days"), "--enforce")
+        command = [os.environ["NINES"], "compare", "old.yaml", "new.yaml", "--policy", "safety", "--enforce"]
+        text = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=True).stdout
+        self.assertRegex(text, "Longer retention .* fills no disk")
+        self.change(5, bus, bus.replace("2days", "40days"), "--enforce")
+        self.change(5, bus, bus.replace("2days", "1day"), "--enforce")
+
     def test_a_change_does_not_hide_behind_one_that_is_read_or_inert(self):
         for old, new in (("=1000", "=1100 --listen-peer-urls=x"), ("info", "debug && rm -r /data"),
                          ("registry.example/etcd:v3.6.4", "other.example/etcd:v3.6.5"), ("etcd --", "etcd --labels=a --")):
             with self.subTest(new):
                 self.assertIn("may_matter", self.change(7, ETCD, ETCD.replace(old, new), "--enforce"))
         self.change(7, ETCD, ETCD.replace("4Gi", "3Gi").replace("=1000", "=1100"), "--enforce")
-        self.change(7, QUEUES, QUEUES.replace("up-1", "up-2"), "--enforce")
+        self.change(7, QUEUES, QUEUES.replace("up-1", "up-2"), "--enforce", "--all-changes")
         self.assertIn("additionalConfig.default_pass: changed (new.yaml:9)", self.said)
 
     def test_order_and_boundaries_count_where_they_matter(self):
@@ -106,16 +119,16 @@ class Differences(Folder):
         self.change(7, ETCD.replace(zone, f"{zone}, {name}"), ETCD.replace(zone, f"{name}, {zone}"), "--enforce")
         self.change(7, ETCD, ETCD.replace("sh, -c", "sh -c"), "--enforce")
 
-    def test_what_reaches_the_brokers_is_not_minor(self):
+    def test_with_all_changes_whatever_reaches_the_brokers_may_matter(self):
         for kind in ("Stream", "Permission", "Service", "Ingress"):
-            self.assertEqual(self.change(7, ETCD, ETCD + resource(kind, "{replicas: 3}"), "--enforce"), ["may_matter"])
+            self.assertEqual(self.change(7, ETCD, ETCD + resource(kind, "{replicas: 3}"), *EVERY_CHANGE), ["may_matter"])
         before = ETCD.replace("{limits:", "{requests: {memory: 2Gi}, limits:")
         before = before.replace("containers:", "terminationGracePeriodSeconds: 60\n      containers:")
         for old, new in (("2Gi", "1Gi"), ("2Gi", "3Gi"), (": 60", ": 6000"), ("{labels: {app", "{labels: {a: b, app"),
                          ("env:", "ports: [{containerPort: 1}]\n          env:"),
                          ("containers:", "affinity: {podAntiAffinity: {}}\n      containers:")):
             with self.subTest(new):
-                self.assertEqual(self.change(7, before, before.replace(old, new), "--enforce"), ["may_matter"])
+                self.assertEqual(self.change(7, before, before.replace(old, new), *EVERY_CHANGE), ["may_matter"])
 
     def test_a_limit_may_matter_only_if_it_falls(self):
         self.write({"values.yaml": "orchestration: {clusterSize: '3'}\n"})
@@ -153,6 +166,23 @@ class Differences(Folder):
             with self.subTest(new):
                 self.assertIn("harmful", self.change(5, before, before.replace(old, new)))
                 self.change(0, before, before.replace(old, new), *self.proposed())
+
+    def test_the_first_sentence_says_what_was_not_judged(self):
+        self.change(0, QUEUES, QUEUES.replace("up-1", "up-2"), "--enforce")
+        self.assertRegex(self.said, r"^Passed: [^.]*data, quorum and capacity [^.]*1 other change is listed but not judged\.")
+
+    def test_an_unchanged_model_is_not_evaluated(self):
+        self.write({"old.yaml": ETCD, "new.yaml": ETCD.replace("info", "warn"), "fewer.yaml": ETCD.replace("replicas: 3", "replicas: 1")})
+        for head, is_evaluated in ("new.yaml", False), ("fewer.yaml", True):
+            done = subprocess.run([os.environ["NINES"], "compare", "old.yaml", head, "--policy", "safety", "--verbose"],
+                                  cwd=self.folder, capture_output=True, text=True, check=False)
+            self.assertEqual("sampling elections took" in done.stderr, is_evaluated, done.stderr)
+            self.assertEqual(done.returncode, 5 if is_evaluated else 0)
+
+    def test_etcd_must_have_a_late_patch_before_its_next_release(self):
+        self.change(5, ETCD.replace("3.6.4", "3.5.16"), ETCD)
+        self.assertIn("upgrade to 3.5.26 or a later patch first", self.said)
+        self.change(0, ETCD.replace("3.6.4", "3.5.26"), ETCD)
 
     def test_an_unsafe_setting_that_was_there_before_is_ignored(self):
         forced = ETCD.replace("etcd --", "etcd --force-new-cluster --")
@@ -224,6 +254,79 @@ class Fleet(Folder):
     def test_a_bad_file_does_not_pass(self):
         self.write({"fleet/keys.yaml": "a: [\n"})
         self.assertEqual(self.fleet(3), {"fleet/keys.yaml": ("unknown", "undecided")})
+
+    def commit(self, files):
+        """Makes these files a part of the earlier side."""
+        self.write({f"{side}/{name}": text for side in ("old", "fleet") for name, text in files.items()})
+        self.git("add", "fleet")
+        self.git("-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--no-gpg-sign", "-m", "More")
+
+    def test_a_new_cluster_may_not_have_dangerous_settings(self):
+        self.write({"fleet/more.yaml": ETCD.replace("etcd --", "etcd --unsafe-no-fsync --").replace("keys", "more")})
+        self.assertEqual(self.fleet(5), {"fleet/more.yaml": ("added", "failed")})
+        self.fleet(0, "--enforce", *self.proposed())
+
+    def test_a_repaired_cluster_is_judged_as_a_new_one(self):
+        self.commit({"keys.yaml": ETCD + "  - [x\n"})
+        self.write({"fleet/keys.yaml": ETCD})
+        self.assertEqual(self.fleet(0, "--enforce"), {"fleet/keys.yaml": ("changed", "passed")})
+        self.write({"fleet/keys.yaml": ETCD.replace("etcd --", "etcd --force-new-cluster --")})
+        self.fleet(5)
+
+    def test_a_moved_file_is_compared_with_its_earlier_self(self):
+        (self.folder / "fleet/prod").mkdir()
+        self.git("mv", "fleet/keys.yaml", "fleet/prod/keys.yaml")
+        self.assertEqual(self.fleet(0, "--enforce"), {"fleet/prod/keys.yaml": ("changed", "passed")})
+        self.write({"fleet/prod/keys.yaml": ETCD.replace("replicas: 3", "replicas: 1")})
+        self.assertEqual(self.fleet(5), {"fleet/prod/keys.yaml": ("changed", "failed")})
+
+    def test_resources_may_move_between_the_files_of_one_folder(self):
+        policy = resource("NetworkPolicy", "{podSelector: {}}")
+        self.commit({"policy.yaml": policy, "jobs/other.yaml": resource("Unheard", "{}")})
+        (self.folder / "fleet/policy.yaml").unlink()
+        self.write({"fleet/keys.yaml": ETCD + policy})
+        self.assertEqual(self.fleet(0, "--enforce"), {"fleet/keys.yaml": ("changed", "passed")})
+        self.write({"fleet/keys.yaml": ETCD, "fleet/jobs/other.yaml": resource("Unheard", "{}") + policy})
+        self.fleet(7, "--enforce")
+
+    def test_a_resource_that_leaves_the_files_of_its_cluster_is_removed(self):
+        stream = resource("Stream", "{replicas: 3}")
+        self.commit({"jobs/queues.yaml": QUEUES + stream})
+        self.write({"fleet/jobs/queues.yaml": QUEUES, "fleet/jobs/unused.yaml": stream})
+        self.fleet(5)
+
+    def test_documentation_and_other_applications_stop_nothing(self):
+        self.write({"fleet/README.MD": "Ours", "fleet/docs/.gitkeep": "", "fleet/docs/plan.png": "PNG", "fleet/empty.yaml": ""})
+        self.assertEqual(self.fleet(0, "--enforce"), {})
+        self.write({"fleet/route.yaml": resource("Ingress", "{}")})
+        self.assertEqual(self.fleet(0, "--enforce"), {"fleet/route.yaml": ("added", "passed")})
+        self.fleet(7, *EVERY_CHANGE)
+
+    def test_a_change_at_the_end_of_a_huge_file_is_seen(self):
+        padding = "# rendered\n" * 1_600_000
+        self.commit({"all.yaml": padding + ETCD})
+        self.assertEqual(self.fleet(0, "--enforce"), {})
+        self.write({"fleet/all.yaml": padding + ETCD.replace("replicas: 3", "replicas: 1")})
+        self.assertEqual(self.fleet(7, "--enforce"), {"fleet/all.yaml": ("changed", "undecided")})
+
+    def test_each_file_has_its_own_word(self):
+        names = ("東京", "大阪", "München", "Mönchen", "a-b", "a_b")
+        self.commit({f"{name}.yaml": ETCD.replace("keys", f"town{number}") for number, name in enumerate(names)})
+        for name in names:
+            (self.folder / f"fleet/{name}.yaml").unlink()
+        self.fleet(5)
+        words = self.proposed()
+        self.assertEqual(len(set(words)), len(names))
+        self.fleet(5, *words[1:])
+        self.fleet(0, *words)
+
+    def test_an_output_replaces_only_an_earlier_result(self):
+        self.write({"fleet/notes.json": '{"a": 1}'})
+        for name, code in ("notes.json", 2), ("result.json", 0), ("result.json", 0), ("result.md", 0), ("result.md", 0):
+            done = subprocess.run([os.environ["NINES"], "compare", "old", "fleet", "--policy", "safety", "-o", "fleet/" + name],
+                                  cwd=self.folder, capture_output=True, check=False)
+            self.assertEqual(done.returncode, code, name)
+        self.assertEqual((self.folder / "fleet/notes.json").read_text(), '{"a": 1}')
 
 
 if __name__ == "__main__":

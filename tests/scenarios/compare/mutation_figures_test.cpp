@@ -165,7 +165,9 @@ TEST(MutationLaw, EachChangeOfASampleIsRefusedJudgedInertOrListed) {
       }
       file = original + "\n---\n{apiVersion: example.org/v1, kind: Unheard, metadata: {name: a}}\n";
       const std::string fate = fate_of(*base, files);
-      EXPECT_TRUE(fate == "refused" || fate == "may_matter") << fate;
+      // In a file of Helm values, this is no resource, but three keys that the chart does not read.
+      const bool is_values = is_yaml && documents.items.front().find("kind") == nullptr;
+      EXPECT_TRUE(fate == "refused" || fate == "may_matter" || (is_values && fate == "minor")) << fate;
       ++fates[fate];
       file = original;
     }

@@ -1,0 +1,18 @@
+// The subject of the gate is data, quorum and capacity. This file finds the changes that lie outside it.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "scenarios/compare/files/raw_differences.hpp"
+
+namespace nines::scenarios {
+
+// Why a setting cannot affect the subject, whatever its value is. Nothing if it can.
+std::optional<std::string> why_unrelated(const KeyPath& path);
+
+// The same for a difference between two trees. It also looks at what surrounds the setting.
+std::optional<std::string> why_unrelated(const RawDifference& one, const RawTree& before,
+                                         const RawTree& after);
+
+}  // namespace nines::scenarios

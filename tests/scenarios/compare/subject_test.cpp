@@ -1,0 +1,220 @@
+// Which changes of a deployment's files can affect data, quorum or capacity, and what the gate prints of them.
+#include <algorithm>
+#include <random>
+#include <set>
+#include <sstream>
+
+#include <boost/algorithm/string/replace.hpp>
+#include <boost/algorithm/string/split.hpp>
+#include <gmock/gmock.h>
+
+#include "scenarios/compare/files/account.hpp"
+#include "scenarios/compare/files/subject.hpp"
+#include "scenarios/compare/unjudged.hpp"
+#include "scenarios/import/from.hpp"
+#include "scenarios/import/values.hpp"
+#include "scenarios/text/files.hpp"
+#include "tests/support/seeds.hpp"
+#include "tests/support/source_path.hpp"
+
+namespace nines::scenarios::subject_test {
+
+using enum FileChange::Status;
+
+constexpr const char* etcd = R"(apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: keys}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: keys}}
+  template:
+    metadata: {labels: {app: keys}}
+    spec:
+      containers:
+        - name: server
+          image: etcd:v3.6.4
+          args: [--data-dir=/data]
+          resources: {requests: {cpu: 500m, memory: 2Gi}, limits: {cpu: 2, memory: 4Gi}}
+          livenessProbe: {tcpSocket: {port: 2379}, failureThreshold: 3}
+          volumeMounts: [{name: data, mountPath: /data}]
+        - {name: helper, image: "helper:1"}
+  volumeClaimTemplates: [{metadata: {name: data}, spec: {resources: {requests: {storage: 30Gi}}}}]
+)";
+constexpr const char* values = R"(orchestration:
+  image: {tag: 8.9.13}
+  clusterSize: "3"
+  partitionCount: "6"
+  env: [{name: ZEEBE_BROKER_NETWORK_ADVERTISEDHOST, value: here}]
+  data: {secondaryStorage: {type: elasticsearch, elasticsearch: {url: "https://es.example:9200"}}}
+optimize: {database: {elasticsearch: {url: {host: es.example}}}}
+)";
+constexpr const char* queues = R"(apiVersion: rabbitmq.com/v1beta1
+kind: RabbitmqCluster
+metadata: {name: jobs}
+spec:
+  replicas: 3
+  image: rabbitmq:4.2.1
+  rabbitmq:
+    additionalConfig: |
+      cluster_partition_handling = pause_minority
+      default_user = a
+)";
+
+Source imported(const std::string& text) {
+  return with_basis({.scenario = {"cluster.yaml", text}}, {}).and_then([](Inputs all) { return Source::of(std::move(all)); }).value();
+}
+
+std::vector<FileChange> changes_between(const std::string& before, const std::string& after, Caution caution = Caution::subject) {
+  return file_changes(imported(before), imported(after), {}, caution);
+}
+
+FileChange::Status gravest(const std::string& before, const std::string& after, Caution caution = Caution::subject) {
+  const std::vector<FileChange> all = changes_between(before, after, caution);
+  EXPECT_FALSE(all.empty());
+  return all.empty() ? inert : std::ranges::max(all, {}, &FileChange::status).status;
+}
+
+std::string with(std::string text, const std::string& old, const std::string& now) {
+  boost::algorithm::replace_first(text, old, now);
+  return text;
+}
+
+std::string resource(const std::string& kind, const std::string& rest, const std::string& name = "own") {
+  return "---\n{apiVersion: example.org/v1, kind: " + kind + ", metadata: {name: " + name + "}, " + rest + "}\n";
+}
+
+struct Edit {
+  const char* text;
+  const char* old;
+  const char* now;
+};
+
+TEST(GateSubject, AnUnknownChangeOutsideTheSubjectOrInTheSafeDirectionIsMinor) {
+  for (const auto& [text, old, now] :
+       std::initializer_list<Edit>{{etcd, "[--data", "[--client-cert-auth, --auth-token=jwt, --data"},
+                                   {etcd, "{name: keys}", "{name: keys, annotations: {example.org/owner: a}}"},
+                                   {etcd, "helper:1", "helper:2"},
+                                   {etcd, "memory: 2Gi", "memory: 3Gi"},
+                                   {etcd, "cpu: 500m", "cpu: 0.5"},
+                                   {etcd, "{cpu: 2, ", "{"},
+                                   {etcd, "failureThreshold: 3", "failureThreshold: 9"},
+                                   {etcd, "v3.6.4", "v3.6.4@sha256:ab"},
+                                   {queues, "default_user = a", "default_user = b"},
+                                   {values, "optimize: {", "global: {ingress: {className: a}}\nidentity: {firstUser: {username: a}}\noptimize: {"},
+                                   {values, "  env:", "  security: {authentication: {method: oidc}}\n  env:"},
+                                   {values, "  env:", "  pvcSize: 32Gi\n  env:"},
+                                   {values, "ZEEBE_BROKER_NETWORK", "CAMUNDA_CLUSTER_NETWORK"}}) {
+    EXPECT_EQ(gravest(text, with(text, old, now)), minor) << now;
+    EXPECT_EQ(gravest(text, with(text, old, now), Caution::all_changes), may_matter) << now;
+  }
+}
+
+TEST(GateSubject, AnUnknownChangeWithinTheSubjectMayMatter) {
+  for (const auto& [text, old, now] : std::initializer_list<Edit>{
+           {etcd, "[--data", "[--peer-client-cert-auth, --data"},
+           {etcd, "[--data", "[--unheard-of=1, --data"},
+           {etcd, "{name: keys}", "{name: keys, annotations: {argocd.argoproj.io/sync-options: Replace=true}}"},
+           {etcd, "{labels: {app: keys}}", "{labels: {app: keys}, annotations: {sidecar.istio.io/inject: a}}"},
+           {etcd, R"("helper:1"})", R"("helper:1", volumeMounts: [{name: data, mountPath: /old}]})"},
+           {etcd, "args:", "securityContext: {runAsUser: 7}\n          args:"},
+           {etcd, "args:", "envFrom: [{secretRef: {name: users}}]\n          args:"},
+           {etcd, "args:", "command: [sh, -c, \"PASSWORD=a rm -r /data\\netcd\"]\n          args:"},
+           {etcd, "memory: 2Gi", "memory: 5Gi"},
+           {etcd, "memory: 2Gi", "memory: 1Gi"},
+           {etcd, "failureThreshold: 3", "failureThreshold: 1"},
+           {queues, "default_user = a", "default_user = a\n      log.index.size = 1"},
+           {values, "host: es.example", "host: other.example"},
+           {values, "elasticsearch: {url: \"", "elasticsearch: {auth: {username: a}, url: \""},
+           {values, "ZEEBE_BROKER_NETWORK_ADVERTISEDHOST, value: here", "CAMUNDA_CLUSTER_NETWORK_ADVERTISEDHOST, value: there"},
+           {values, "ZEEBE_BROKER_NETWORK", "CAMUNDA_NETWORK"}})
+    EXPECT_EQ(gravest(text, with(text, old, now)), may_matter) << now;
+}
+
+TEST(GateSubject, AResourceIsJudgedByWhatItReaches) {
+  for (const std::string& added : {resource("Ingress", "spec: {a: b}"), resource("KafkaUser", "spec: {a: b}"),
+                                   resource("Service", "spec: {type: LoadBalancer}"), resource("Stream", "spec: {replicas: 3}")})
+    EXPECT_EQ(gravest(etcd, etcd + added), minor) << added;
+  for (const std::string& added : {resource("NetworkPolicy", "spec: {ingress: []}"), resource("Service", "spec: {clusterIP: None}"),
+                                   resource("Stream", "spec: {name: a}"), resource("Unheard", "spec: {users: a}")})
+    EXPECT_EQ(gravest(etcd, etcd + added), may_matter) << added;
+  for (const auto& [name, status] : {std::pair{"clients", minor}, {"elasticsearch", may_matter}})
+    EXPECT_EQ(gravest(etcd + resource("Secret", "data: {password: a}", name), etcd + resource("Secret", "data: {password: b}", name)), status);
+}
+
+TEST(GateSubject, ARenamedSettingCountsOnlyForAReleaseThatReadsIt) {
+  const std::string earlier = with(values, "8.9.13", "8.8.3");
+  EXPECT_EQ(gravest(earlier, with(earlier, "ZEEBE_BROKER_NETWORK", "CAMUNDA_CLUSTER_NETWORK")), may_matter);
+}
+
+TEST(GateSubject, AProtectionEndsWithTheReleaseThatIgnoresIt) {
+  const std::string later = with(queues, "4.2.1", "4.3.2");
+  EXPECT_EQ(gravest(queues, with(queues, "pause_minority", "autoheal")), harmful);
+  EXPECT_EQ(gravest(later, with(later, "pause_minority", "autoheal")), minor);
+  EXPECT_EQ(gravest(later, with(later, "      cluster_partition_handling = pause_minority\n", "")), minor);
+}
+
+TEST(GateSubject, AStreamWithoutAStorageIsInMemory) {
+  EXPECT_EQ(gravest(etcd + resource("Stream", "spec: {name: a, storage: file}"), etcd + resource("Stream", "spec: {name: a}")), harmful);
+}
+
+TEST(GateSubject, ANewInitContainerIsOneChange) {
+  const std::string after =
+      with(etcd, "      containers:", "      initContainers: [{name: wait, image: a, args: [--first-flag, --next-flag]}]\n      containers:");
+  const std::vector<FileChange> all = changes_between(etcd, after);
+  ASSERT_EQ(all.size(), 1);
+  EXPECT_EQ(all.front().name, "StatefulSet keys: spec.template.spec.initContainers.wait");
+  EXPECT_EQ(all.front().action, "added");
+}
+
+// tests/real/helm_gate/record_reach.py has found these values with Helm.
+TEST(GateSubject, NoValueOfCamundasChartThatReachesTheBrokersIsCalledUnrelated) {
+  std::istringstream lines(read_text(source_path("tests/real/helm_gate/reach.tsv"), 1 << 20).value());
+  int count = 0;
+  for (std::string chart, value, reached; lines >> chart >> value && std::getline(lines, reached); ++count) {
+    std::vector<std::string> steps;
+    boost::algorithm::split(steps, "values." + value, [](char c) { return c == '.'; });
+    KeyPath path;
+    for (const std::string& step : steps) path = path.below(step, RawTree().child(step));
+    EXPECT_EQ(why_unrelated(path), std::nullopt) << chart << ": " << value << " changes" << reached;
+  }
+  EXPECT_GT(count, 50);
+}
+
+TEST(GateSubject, NamesThatLookAlikeGetDifferentWords) {
+  const std::vector<std::string> names{"a.b", "a-b", "A.b", "東京", "大阪", "München", "Mönchen", "alone"};
+  const Confirmations all(names);
+  std::set<std::string> words;
+  for (const std::string& name : names) words.insert(all.of(name));
+  EXPECT_EQ(words.size(), names.size());
+  EXPECT_EQ(all.of("alone"), "change:alone");
+}
+
+// Each secret is planted where it looks like a key or a flag. Half of them are made of plain words.
+TEST(GateSubject, NoPartOfASecretIsPrintedAsAKey) {
+  const auto in_file = [](const std::string& name, const std::string& lines) {
+    return std::string(etcd) + "---\nkind: ConfigMap\napiVersion: v1\nmetadata: {name: own}\ndata:\n  " + name + ": |\n    " + lines + '\n';
+  };
+  const std::vector<std::string> places{in_file("password.txt", "SECRET=a"),
+                                        in_file("value", "SECRET: a"),
+                                        in_file("db-credentials.yaml", "SECRET: a"),
+                                        in_file("server.properties", "ssl.key.password=a\\\n    SECRET=a"),
+                                        in_file("server.properties", "greeting=a\\\n    SECRET=a"),
+                                        in_file("server.properties", "sasl.jaas.config=Module required \\\n    user=a \\\n    SECRET=a"),
+                                        in_file("server.conf", "password: \"a\n    SECRET=a\""),
+                                        in_file("start.sh", "tool --password \\\n    --SECRET"),
+                                        with(etcd, "[--data", "[--auth, --SECRET, --data"),
+                                        with(etcd, "[--data", "[-a, --SECRET=a, --data"),
+                                        with(etcd, "args:", "command: [ctl, add_user, bob, --SECRET]\n          args:"),
+                                        with(etcd, "args:", "env: [{name: DB_PWD, value: '{SECRET: a}'}]\n          args:")};
+  std::mt19937_64 dice(testing_worlds::test_seed());
+  for (const std::string& place : places)
+    for (const std::string_view letters : {"qxzj", "qxzjQXZJ0189"}) {
+      std::string secret = "q";
+      while (secret.size() < 16) secret += secret.size() == 8 ? '-' : letters[dice() % letters.size()];
+      for (const FileChange& change : changes_between(with(place, "SECRET", "other-one"), with(place, "SECRET", secret)))
+        for (const std::string& part : {secret.substr(0, 8), secret.substr(9)})
+          EXPECT_THAT(lowered(change.text() + change.word + change.section), testing::Not(testing::HasSubstr(lowered(part)))) << place;
+    }
+}
+
+}  // namespace nines::scenarios::subject_test
