@@ -17,10 +17,10 @@ namespace nines::scenarios {
 namespace {
 
 struct Cloud {
-  const char* name;
-  const char* title;
-  const char* disk;
-  const char* distances;
+  const char* name = "";
+  const char* title = "";
+  const char* disk = "";
+  const char* distances = "";
   bool has_managed_services = true;
   const char* caveat = "";
 };

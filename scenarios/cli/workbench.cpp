@@ -100,9 +100,11 @@ void add_advice_form(serve::Site& site) {
   for (const AskedOption& asked : asked_options) {
     const Option* option = option_named(asked.option, bit(Command::advise));
     std::vector<serve::Choice> choices = asked_choices(asked.option, option);
+    std::string help = option == nullptr ? "" : option->help;
+    if (asked.help != nullptr) help = asked.help;
     site.advice_fields.push_back({.name = asked.option,
                                   .label = asked.label,
-                                  .help = analysis::capitalized(asked.help == nullptr && option != nullptr ? option->help : asked.help),
+                                  .help = analysis::capitalized(help),
                                   .kind = choices.empty() ? serve::FormField::Kind::text : serve::FormField::Kind::choice,
                                   .example = asked.example,
                                   .group = asked.group});

@@ -10,6 +10,7 @@
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/helm/resources.hpp"
 #include "scenarios/import/kubernetes/workloads.hpp"
+#include "scenarios/import/products/lookup.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/import/products/written_files.hpp"
 #include "scenarios/text/encoding.hpp"
@@ -316,7 +317,12 @@ class ComposeReader {
     if (const Node* environment = service.find("environment"))
       for (const auto& variable : environment->entries) own.set(variable.key, variable.value);
     Node container = container_of(service, own);
-    const Software runs = software_of(container, {});
+    Software runs = software_of(container, {});
+    if (const Node* volumes = service.find("volumes"); !runs.is_known() && volumes != nullptr && volumes->flow().find("/server.properties") != std::string::npos) {
+      SeenProgram unknown{.name = entry.key, .in = {}, .replicas = {}, .spec = &service, .container = &container};
+      add_files(service, unknown);
+      runs = software_configured_in(std::move(unknown));
+    }
     if (const Node* image = service.find("image"); !runs.is_known() && image != nullptr && image_of(image->text).name.starts_with('$'))
       deployment_.unread.push_back({"the image of the service " + entry.key, image->text, image->place,
                                     "set the variable in .env, or import the output of 'docker compose config'"});

@@ -27,6 +27,7 @@
 #include "scenarios/schema/logs/incident_log.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/files.hpp"
+#include "scenarios/text/log_prefix.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -128,6 +129,7 @@ FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs, AliasBudg
   if (is_file_of_nines(text)) return {&file, Form::nines};
   if (is_status_text(text)) return {&file, Form::topology};
   if (is_topic_description(text) || is_server_properties(text)) return {&file, Form::kafka};
+  if (has_log_prefix(text)) return {&file, Form::unknown};
   // `helm get all` prints the manifests after the values.
   if (text.find("USER-SUPPLIED VALUES:") != std::string::npos || text.find("COMPUTED VALUES:") != std::string::npos)
     return {&file, Form::helm_values};
@@ -166,6 +168,8 @@ Errors why_not_read(const FileOfForm& read, const Catalogs& catalogs) {
   const Place start{read.file->name, 1, 1};
   if (read.form == Form::nines) return {{start, "this is a file of nines, so there is nothing to import; 'nines run' reads a scenario"}};
   if (is_log(read.file->text)) return {{start, "this is a log of incidents, not a deployment; 'nines fit' reads it"}};
+  if (has_log_prefix(as_utf8(read.file->text)))
+    return {{start, "each line begins with the prefix of a log, such as a time or the name of a service; remove it"}};
   if (as_utf8(read.file->text).find_first_not_of(" \t\r\n") == std::string::npos) return {{{read.file->name, 0, 0}, "the file is empty"}};
   if (std::filesystem::path(read.file->name).filename() == ".env") return {{start, "give only the Compose file; it finds the .env next to it"}};
   if (!read.documents && basename_of(start.file).starts_with("helmfile") && read.file->text.find("{{") != std::string::npos)
@@ -452,14 +456,23 @@ Result<Deployment> read_deployment(const std::vector<SourceFile>& files, const I
   return deployment;
 }
 
-Result<Deployment> read_with_data(const std::vector<SourceFile>& files, ImportSettings settings, const Catalogs& catalogs, const ReadNeighbour& read_neighbour) {
-  auto first = read_deployment(files, settings, catalogs, read_neighbour);
-  if (!first || first->topics.empty() || !first->has_raft_groups) return first;
+Result<Deployment> with_kafka_data(ImportSettings settings, const std::function<Result<Deployment>(const ImportSettings&)>& read) {
+  const bool is_only_controllers = settings.profile == kafka_controllers_profile;
+  if (is_only_controllers) settings.profile.clear();
+  auto first = read(settings);
+  if (first && is_only_controllers && first->profile.value != kafka_controllers_profile)
+    return fail(Place{}, std::string("these files describe no controllers of Kafka in containers, so they cannot have the profile ") +
+                             std::string(kafka_controllers_profile));
+  if (!first || is_only_controllers || first->topics.empty() || !first->has_raft_groups) return first;
   settings.profile = kafka_partitions_profile;
-  auto whole = read_deployment(files, settings, catalogs, read_neighbour);
+  auto whole = read(settings);
   if (whole) return whole;
   first->warnings.insert(first->warnings.begin(), whole.error().front());
   return first;
+}
+
+Result<Deployment> read_with_data(const std::vector<SourceFile>& files, ImportSettings settings, const Catalogs& catalogs, const ReadNeighbour& read_neighbour) {
+  return with_kafka_data(std::move(settings), [&](const ImportSettings& tried) { return read_deployment(files, tried, catalogs, read_neighbour); });
 }
 
 Result<Deployment> read_kubectl(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {

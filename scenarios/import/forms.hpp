@@ -45,7 +45,10 @@ std::optional<SourceFile> neighbour_on_disk(const std::string& file, const std::
 Result<Deployment> read_deployment(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs,
                                    const ReadNeighbour& read_neighbour = {});
 
-// The same, but Kafka's files stand for the whole cluster. If only its controllers can be read, a warning says why.
+// Calls `read` so that Kafka's files stand for the whole cluster, unless the settings ask for the profile of its controllers. If only the
+// controllers can be read, a warning says why.
+Result<Deployment> with_kafka_data(ImportSettings settings, const std::function<Result<Deployment>(const ImportSettings&)>& read);
+// read_deployment() in that way.
 Result<Deployment> read_with_data(const std::vector<SourceFile>& files, ImportSettings settings, const Catalogs& catalogs,
                                   const ReadNeighbour& read_neighbour = {});
 

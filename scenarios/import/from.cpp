@@ -121,12 +121,12 @@ bool gives_load(const SourceFile& scenario, const std::vector<Setting>& settings
 }
 
 // The profile decides which programs are the brokers, so the import must know it.
-bool asks_for_kafka_partitions(const SourceFile& scenario, const std::vector<Setting>& settings) {
+std::string profile_asked_for(const SourceFile& scenario, const std::vector<Setting>& settings) {
   const auto root = parse_yaml(scenario.text, scenario.name);
   std::string profile = root ? text_below(*root, {"cluster", "profile"}) : "";
   for (const Setting& setting : settings)
     if (setting.path == "cluster.profile") profile = setting.value;
-  return profile == kafka_partitions_profile;
+  return profile;
 }
 
 // `files` also receives the files that they name.
@@ -137,7 +137,7 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   FileAccess access = inputs.reader ? FileAccess{inputs.reader, list_folder} : access_to_disk();
   access.scenario_folder = inputs.folder;
   settings->access = &access;
-  if (asks_for_kafka_partitions(inputs.scenario, changes)) settings->profile = kafka_partitions_profile;
+  if (profile_asked_for(inputs.scenario, changes) == kafka_partitions_profile) settings->profile = kafka_partitions_profile;
   const std::vector<SourceFile> named = files;
   const auto read_neighbour = [&](const std::string& file, const std::string& path) {
     auto neighbour = neighbour_in(inputs, file, path);
@@ -194,6 +194,14 @@ Errors options_not_in(const Basis& stored, const std::vector<Setting>& settings)
   return errors;
 }
 
+// Up to 0.4.0, `from:` meant only Kafka's controllers. A scenario whose own keys fit only them stays valid.
+Inputs or_only_controllers(Inputs whole, Inputs given, const std::vector<Setting>& settings, const Catalogs& catalogs, const ListFolder& list_folder) {
+  if (Source::of(whole, settings, catalogs)) return whole;
+  given.means_data = false;
+  auto controllers = with_basis(std::move(given), settings, catalogs, list_folder);
+  return controllers && Source::of(*controllers, settings, catalogs) ? std::move(*controllers) : std::move(whole);
+}
+
 }  // namespace
 
 std::string assumptions_said(const Source& source) {
@@ -216,7 +224,8 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
     files.push_back({inputs.scenario.name, as_utf8(std::move(inputs.scenario.text))});
     inputs.scenario = scenario_naming(inputs.scenario.name);
   }
-  inputs.means_data = inputs.means_data && !files.empty() && std::ranges::count(settings, "cluster.profile", &Setting::path) == 0;
+  inputs.means_data = inputs.means_data && profile_asked_for(inputs.scenario, settings).empty();
+  const bool is_written_by_user = files.empty();
   const auto invalid = [&](Errors errors) {
     for (SourceFile& file : files) file.text.clear();  // See with_files_of().
     files.push_back(inputs.scenario);
@@ -240,11 +249,13 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
   auto own_catalogs = read_catalog_files(catalog_paths(inputs.scenario, settings), inputs);  // They may define the machine.
   if (!own_catalogs) return tl::unexpected(std::move(own_catalogs.error()));
   inputs.catalogs = std::move(*own_catalogs);
+  const Inputs given = inputs;
   auto basis = import_basis(files, **from, inputs, settings, *catalogs_with(catalogs, inputs.catalogs), list_folder);
   if (!basis) return invalid(std::move(basis.error()));
   basis->options = options_of(**from, settings);
   inputs.basis = std::make_shared<const Basis>(std::move(*basis));
-  return inputs;
+  const bool may_mean_controllers = is_written_by_user && inputs.means_data && !inputs.basis->topics.empty();
+  return may_mean_controllers ? or_only_controllers(std::move(inputs), given, settings, catalogs, list_folder) : inputs;
 }
 
 }  // namespace nines::scenarios

@@ -125,7 +125,8 @@ Result<Deployment> read_plain_kafka(const ImportInputs& inputs) {
   Deployment deployment;
   deployment.platform = {"vm", assumed("Kafka's own files do not say it")};
   MadeNodes made;
-  const std::vector<SeenProgram> programs = programs_of_plain_files(*inputs.kafka, made);
+  std::vector<SeenProgram> programs = programs_of_plain_files(*inputs.kafka, made);
+  choose_kafka_partitions(programs);
   const auto brokers = choose_brokers(programs, deployment.warnings);
   if (!brokers) return fail(brokers.error());
   if (auto read = read_brokers(*brokers, programs, inputs, deployment); !read) return fail(std::move(read.error()));

@@ -8,6 +8,7 @@
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/layout.hpp"
 
 namespace nines::scenarios {
@@ -71,6 +72,17 @@ void reject_producers(const Cluster& cluster, const Product& product, std::vecto
                                timer_said(attempt), timer_said(timeout))});
 }
 
+void reject_minimum(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
+  if (!product.in_sync || product.in_sync->caps_minimum || product.in_sync->rules.acks != world::Acks::all) return;
+  const std::vector<Topic> topics = topics_of(cluster);
+  if (const auto topic = std::ranges::find_if(topics, &Topic::is_minimum_capped); topic != topics.end())
+    all.push_back({"minimum_above_replicas",
+                   {"inSync.minReplicas", "topics"},
+                   fmt::format("This release of {} refuses every write with acks=all to {}, because min.insync.replicas exceeds the replication "
+                               "factor of {}. The figures leave that out",
+                               product.words.name, topic->name.empty() ? "new topics" : topic_said(*topic), topic->replication)});
+}
+
 void reject_timers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
   const Duration heartbeat = cluster.profile.heartbeat, timeout = cluster.profile.election_timeout;
   const auto add = [&](const std::string& text) {
@@ -131,6 +143,7 @@ std::vector<Rejection> rejections_of(const Cluster& cluster) {
   reject_members(cluster, product, all);
   reject_timers(cluster, product, all);
   reject_producers(cluster, product, all);
+  reject_minimum(cluster, product, all);
   return all;
 }
 

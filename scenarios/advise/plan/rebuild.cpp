@@ -12,6 +12,7 @@
 #include "scenarios/advise/layouts.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/reading.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/parts.hpp"

@@ -22,6 +22,8 @@ constexpr auto in_sync_fields() {
   return std::array{
       optional_field<Wrap<Integer<1, 15>>, &D::min_replicas>(
           "minReplicas", "With fewer in-sync replicas, nothing is committed. Kafka's name is min.insync.replicas."),
+      optional_field<Wrap<Flag>, &D::caps_minimum>(
+          "capsMinimum", "Whether a minimum above the number of replicas counts as that number. Before Kafka 3.7, it refuses all writes instead."),
       optional_field<Wrap<Enum<world::Acks>>, &D::acks>("acks", "What producers wait for: all in-sync replicas, or only the leader (acks=1)."),
       optional_field<Wrap<Flag>, &D::unclean_election>("uncleanElection", "Whether a replica that is behind may lead if no other can."),
       optional_field<Wrap<Flag>, &D::eligible_leaders>(
@@ -97,6 +99,7 @@ void apply(const InSyncDocument& document, InSyncProduct& product, Context& cont
   lay(document.receive_buffer_bytes, product.receive_buffer_bytes);
   lay(document.send_buffer_bytes, product.send_buffer_bytes);
   lay(document.group_session, rules.group_session);
+  lay(document.caps_minimum, product.caps_minimum);
   lay(document.is_tiered, product.is_tiered);
   lay(document.local_retention, product.local_retention);
   lay(document.fetchers, product.fetchers);

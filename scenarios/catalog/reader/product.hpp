@@ -103,6 +103,7 @@ struct InSyncProduct {
   int fetchers = 1;                                          // The connections of a follower to each other broker.
   bool is_tiered = false;                                    // These two are as in Topic.
   Duration local_retention{0};
+  bool caps_minimum = true;  // If false, a topic with fewer replicas than its minimum refuses writes.
 };
 
 struct Product {

@@ -63,12 +63,12 @@ bool is_unknown_word(const std::string& word) {
 }
 
 Result<Deployment> read_files(const std::string& form, const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs) {
-  if (form == "kubectl") return read_kubectl(files, settings, catalogs);
+  if (form == "kubectl") return with_kafka_data(settings, [&](const ImportSettings& tried) { return read_kubectl(files, tried, catalogs); });
   if (form == "helm" && settings.profile.empty()) {
     if (Errors errors = other_forms_than_values(files, catalogs); !errors.empty()) return fail(std::move(errors));
     return read_helm(files, settings, catalogs);
   }
-  return read_deployment(files, settings, catalogs, neighbour_on_disk);
+  return read_with_data(files, settings, catalogs, neighbour_on_disk);
 }
 
 // The import gives a load of its own only to products whose load is counted in appends.

@@ -138,7 +138,7 @@ class RawTreeBuilder {
     for (const auto& [key, place, value] : document.entries) {
       if ((key == "configs" || key == "secrets") && !value.entries.empty()) {
         for (const auto& [name, ignored, content] : value.entries)
-          add(content, named_child(root, key + ' ' + name, "", "compose").child(key).child(name));
+          add(content, named_child(root, (key + ' ').append(name), "", "compose").child(key).child(name));
         continue;
       }
       if (key != "services") {

@@ -9,6 +9,9 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/import/kafka/config_def.hpp"
+#include "scenarios/import/kafka/controller_settings.hpp"
+#include "scenarios/import/kafka/images.hpp"
 #include "scenarios/import/kafka/plain_files.hpp"
 #include "scenarios/import/kafka/settings.hpp"
 #include "scenarios/import/kafka/strimzi_resources.hpp"
@@ -20,7 +23,6 @@
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/text/quantity.hpp"
-#include "scenarios/text/release.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -31,15 +33,19 @@ bool runs_kafka(const SeenProgram& program) {
   return program.runs.product != nullptr && program.product().title == kafka_partitions_product().title;
 }
 
-// The programs of the member's cluster that have a role.
+// Whether the program belongs to the member's cluster, and has a role.
+bool is_node_with(bool (*has_role)(const SeenProgram&), const SeenProgram& program,
+                  const SeenProgram& member) {
+  return program.runs == member.runs && program.replicas.value > 0 &&
+         is_same_namespace(program.in, member.in) &&
+         operated_cluster_of(program) == operated_cluster_of(member) && has_role(program);
+}
+
 Brokers kafka_nodes_with(bool (*has_role)(const SeenProgram&), const SeenProgram& member,
                          const std::vector<SeenProgram>& programs) {
   Brokers found;
   for (const SeenProgram& program : programs)
-    if (program.runs == member.runs && program.replicas.value > 0 &&
-        is_same_namespace(program.in, member.in) &&
-        operated_cluster_of(program) == operated_cluster_of(member) && has_role(program))
-      found.push_back(&program);
+    if (is_node_with(has_role, program, member)) found.push_back(&program);
   return found;
 }
 
@@ -59,14 +65,40 @@ void read_rack_of_brokers(const Brokers& brokers, const ImportInputs& inputs, De
         {"across-zones", origin_of(*rack, "broker.rack; ") + assumed("a rack is a zone"), rack->place, true});
 }
 
-// Assumption: Confluent Platform 8.1 is the first with Kafka 4.1.
+// apache/kafka#14594 made Kafka 3.7 cap the minimum.
 void read_age_of_kafka(const SeenProgram& broker, Deployment& deployment) {
-  const bool is_of_confluent = broker.image().name.starts_with("cp-");
-  const std::vector<int> release =
-      numbers_of_release(is_of_confluent ? broker.image().release : deployment.version.value);
-  if (release.size() >= 2 && release < std::vector{is_of_confluent ? 8 : 4, 1})
-    set_key(deployment, "cluster.inSync.eligibleLeaders",
-            {"false", "Kafka's default before 4.1", deployment.version.place});
+  const Place& place = deployment.version.place;
+  if (is_kafka_before(broker, 4, 1))
+    set_key(deployment, "cluster.inSync.eligibleLeaders", {"false", "Kafka's default before 4.1", place});
+  if (is_kafka_before(broker, 3, 7))
+    set_key(deployment, "cluster.inSync.capsMinimum", {"false", "Kafka's rule before 3.7", place});
+}
+
+Result<void> check_roles(const Brokers& nodes, const ImportInputs& inputs) {
+  for (const SeenProgram* node : nodes) {
+    const std::optional<Node> roles = value_of_broker(*node, "process.roles", inputs);
+    if (!roles || roles->text.find_first_of("${") != std::string::npos) continue;
+    for (const std::string& role : kafka_list(roles->text))
+      if (role != "broker" && role != "controller")
+        return fail(roles->place,
+                    "Kafka refuses these roles; expected 'broker', 'controller' or "
+                    "'broker,controller', without quotes, brackets or a comment behind them");
+  }
+  return {};
+}
+
+// A start script in the image may set anything.
+void note_hidden_settings(const SeenProgram& broker, Deployment& deployment) {
+  const Node* image = broker.container->find("image");
+  const bool is_default = deployment.brokers.value == 1 && broker.configuration.variables.empty();
+  if (image != nullptr && !is_default && operated_cluster_of(broker).empty() &&
+      broker.configuration.missing.empty() && !find_value(broker, "process_roles"))
+    deployment.unread.push_back(
+        {"the configuration inside the image",
+         {},
+         image->place,
+         "the files give no process.roles, so the scenario assumes Kafka's defaults "
+         "for replicas and partitions; give the output of 'kafka-topics --describe'"});
 }
 
 void read_stop_timeout(const SeenProgram& broker, Deployment& deployment) {
@@ -79,27 +111,32 @@ void read_stop_timeout(const SeenProgram& broker, Deployment& deployment) {
              origin_of(*grace, "terminationGracePeriodSeconds"), grace->place, true});
 }
 
+// Brokers are compared with the first broker, and controllers with the first controller.
 void note_other_settings(const Brokers& brokers, const Brokers& controllers, const ImportInputs& inputs,
                          Deployment& deployment) {
   constexpr std::size_t most_compared = 16;
   std::vector<UnreadSetting> ignored;
   KafkaSettingsReader reader(inputs, ignored);
-  const KafkaValues usual = reader.of_broker(*brokers.front());
-  const auto is_usual = [&](const auto& entry) {
-    return usual.contains(entry.first) && usual.at(entry.first).value == entry.second.value;
+  const auto summary_of = [&](const SeenProgram& node) {
+    std::string summary;
+    for (const auto& [key, said] : reader.of_broker(node)) summary += key + '=' + said.value + ' ';
+    for (const char* setting :
+         {"default_replication_factor", "num_partitions", "offsets_topic_replication_factor"})
+      summary += find_value(node, setting).value_or(ProductValue{}).text + ' ';
+    return summary;
   };
-  for (const Brokers* nodes : {&brokers, &controllers})
+  for (const Brokers* nodes : {&brokers, &controllers}) {
+    const std::string usual = nodes->empty() ? "" : summary_of(*nodes->front());
     for (const SeenProgram* node : std::span(*nodes).first(std::min(nodes->size(), most_compared))) {
-      const KafkaValues own = reader.of_broker(*node);
-      if (std::ranges::all_of(own, is_usual) && (nodes == &controllers || own.size() == usual.size()))
-        continue;
+      if (summary_of(*node) == usual) continue;
       deployment.unread.push_back(
           {"what differs in " + node->name,
            {},
            node->replicas.place,
-           "the scenario has the settings of " + shown_name(brokers.front()->name) + " for all nodes"});
+           "the scenario has the settings of " + shown_name(nodes->front()->name) + " for all nodes"});
       return;
     }
+  }
 }
 
 Result<void> read_all_topics(const SeenProgram& broker, const std::vector<SeenProgram>& programs,
@@ -257,18 +294,29 @@ void choose_kafka_partitions(std::vector<SeenProgram>& programs) {
     std::erase_if(program.configuration.missing,
                   [](const UnreadSetting& setting) { return setting.name == "rack"; });
   }
+  for (SeenProgram& program : programs) {
+    if (!runs_kafka(program) || votes_in_kafka(program)) continue;
+    const auto is_controller = [&](const SeenProgram& other) {
+      return is_node_with(votes_in_kafka, other, program);
+    };
+    if (const auto found = std::ranges::find_if(programs, is_controller); found != programs.end())
+      let_controller_decide(*found, program);
+  }
 }
 
 Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>& programs,
                           const Lists& lists, const ImportInputs& inputs, Deployment& deployment) {
   const SeenProgram& first = *brokers.front();
   if (!runs_kafka(first)) return {};
+  if (auto checked = check_roles(brokers, inputs); !checked) return checked;
   if (deployment.has_raft_groups) {
     note_topics(first, programs, lists, inputs, deployment);
     return {};
   }
   read_age_of_kafka(first, deployment);
   read_stop_timeout(first, deployment);
+  note_controller_settings(first, inputs, deployment);
+  if (inputs.kafka == nullptr || inputs.kafka->topics.empty()) note_hidden_settings(first, deployment);
   if (auto read = read_all_topics(first, programs, lists, inputs, deployment); !read) return read;
   join_volumes(first, lists, deployment);
   set_key(deployment, "cluster.placement",

@@ -10,8 +10,9 @@
 namespace nines::scenarios {
 
 inline constexpr std::string_view kafka_partitions_profile = "kafka-4";
+inline constexpr std::string_view kafka_controllers_profile = "kafka-kraft-4";
 
-// Gives Kafka's programs the row of that profile.
+// Gives Kafka's programs the row of that profile, and points brokers to their controllers. The programs must not move afterwards.
 void choose_kafka_partitions(std::vector<SeenProgram>& programs);
 
 // If `brokers` have that row, it adds controllers, racks, topics and the settings of replication to what read_brokers() has read.

@@ -1,45 +1,21 @@
 #include "scenarios/import/kafka/plain_files.hpp"
 
 #include <algorithm>
-#include <cctype>
-#include <sstream>
+#include <iterator>
 #include <utility>
 
+#include "scenarios/import/kafka/config_def.hpp"
 #include "scenarios/import/products/rules.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/text/encoding.hpp"
+#include "scenarios/text/properties.hpp"
 
 namespace nines::scenarios {
 namespace {
 
-std::vector<std::string> pieces_of_text(const std::string& text, char separator) {
-  std::vector<std::string> pieces;
-  std::istringstream stream(text);
-  for (std::string piece; std::getline(stream, piece, separator);) pieces.push_back(piece);
-  return pieces;
-}
-
-// The word after a label such as "Topic:". It is missing if the line has no such label.
-Node described_field(const std::string& line, const std::string& label, Place place) {
-  std::size_t at = line.find(label);
-  if (at == std::string::npos) return {};
-  at = std::min(line.find_first_not_of(' ', at + label.size()), line.size());
-  place.column = static_cast<int>(at) + 1;
-  return scalar_node(line.substr(at, line.find_first_of(" \t\r", at) - at), place);
-}
-
-// A value may hold commas, as in "cleanup.policy=compact,delete".
-Node described_config(const Node& list) {
-  Node config = map_node(list.place);
-  Place place = list.place;
-  for (const std::string& item : pieces_of_text(list.text, ',')) {
-    if (const std::size_t sign = item.find('='); sign != std::string::npos)
-      put(config, item.substr(0, sign), scalar_node(item.substr(sign + 1), place));
-    else if (!config.entries.empty())
-      config.entries.back().value.text += ',' + item;
-    place.column += static_cast<int>(item.size()) + 1;
-  }
-  return config;
+// A setting that only a server of Kafka has.
+bool is_of_server(const std::string& key) {
+  return key == "process.roles" || key == "zookeeper.connect" || key == "log.dirs";
 }
 
 // Files of nodes that are both broker and controller name the others that are.
@@ -57,74 +33,33 @@ std::size_t count_of_brokers(const std::vector<SeenProgram>& programs, std::set<
 
 }  // namespace
 
-std::string plain_properties(const std::string& text) {
-  std::string plain;
-  std::size_t joined = 0;
-  for (std::string line : pieces_of_text(text, '\n')) {
-    line.erase(0, line.find_first_not_of(" \t"));
-    if (line.ends_with('\r')) line.pop_back();
-    if (joined == 0 && (line.starts_with('#') || line.starts_with('!'))) line.clear();
-    if (const std::size_t end = line.find_first_of(" \t=:"); joined == 0 && end != std::string::npos)
-      line.replace(end, line.find_first_not_of(" \t=:", end) - end, "=");
-    ++joined;
-    plain += line.ends_with('\\') ? line.substr(0, line.size() - 1)
-                                  : line + std::string(std::exchange(joined, 0), '\n');
-  }
-  return plain;
-}
-
-std::vector<ProductValue> properties_in(const Node& text) {
-  const auto is_of_key = [](unsigned char c) {
-    return std::isalnum(c) != 0 || c == '.' || c == '_' || c == '-';
-  };
-  std::vector<ProductValue> all;
-  int number = 0;
-  for (const std::string& line : pieces_of_text(text.text, '\n')) {
-    ++number;
-    const std::string name(line.begin(), std::ranges::find_if_not(line, is_of_key));
-    const std::size_t sign = line.find_first_not_of(" \t", name.size());
-    if (name.find('.') != std::string::npos && sign != std::string::npos && line[sign] == '=')
-      all.push_back({name, line.substr(sign + 1), text.place, number});
-  }
-  return all;
-}
-
+// YAML may hold the same lines, but only below a key.
 bool is_server_properties(const std::string& text) {
-  return std::ranges::any_of(std::vector<std::string>{"process.roles", "zookeeper.connect", "log.dirs"},
-                             [&](const std::string& name) {
-                               return text.find(name) != std::string::npos &&
-                                      std::ranges::count(properties_in(scalar_node(text, {})), name,
-                                                         &ProductValue::name) > 0;
-                             });
-}
-
-bool is_topic_description(std::string_view text) {
-  const std::size_t count = text.find("PartitionCount:");
-  return count != std::string_view::npos && text.substr(text.rfind('\n', count) + 1).starts_with("Topic:");
+  const auto mentions = [&](const char* key) { return text.find(key) != std::string::npos; };
+  if (!mentions("process.roles") && !mentions("zookeeper.connect") && !mentions("log.dirs")) return false;
+  const auto all = read_properties(text);
+  if (!all) return text.starts_with("process.roles") || mentions("\nprocess.roles") || mentions("\nlog.dirs");
+  const auto opens_block = [](const Property& one) {
+    const bool is_yaml_word = one.key.find('.') == std::string::npos && !one.key.empty();
+    return is_yaml_word && (one.value.size() <= 3 || one.key == "apiVersion" || one.key.front() == '{');
+  };
+  const bool may_be_yaml = std::ranges::any_of(*all, opens_block);
+  return std::ranges::any_of(*all, [&](const Property& one) {
+    return is_of_server(one.key) && (!may_be_yaml || one.indentation == 0);
+  });
 }
 
 Result<void> PlainKafkaFiles::add(const SourceFile& file) {
   const std::string text = as_utf8(file.text);
-  if (is_server_properties(text)) servers.push_back(scalar_node(plain_properties(text), {file.name, 0, 0}));
-  if (!is_topic_description(text)) return {};
-  Place place{file.name, 0, 1};
-  for (const std::string& line : pieces_of_text(text, '\n')) {
-    ++place.line;
-    const auto field = [&](const char* label) { return described_field(line, label, place); };
-    if (field("Topic:").text.empty()) continue;
-    if (!field("Partition:").text.empty()) {
-      for (std::string& id : pieces_of_text(field("Replicas:").text, ',')) brokers.insert(std::move(id));
-      continue;
-    }
-    WrittenTopic topic{field("Topic:"), field("PartitionCount:"), field("ReplicationFactor:"),
-                       described_config(field("Configs:"))};
-    if (topic.partitions.text.empty() || topic.replicas.text.empty() ||
-        field("Configs:").kind == Node::Kind::missing)
-      return fail(place,
-                  "expected PartitionCount, ReplicationFactor and Configs on this line; give the unchanged "
-                  "output of 'kafka-topics --describe'");
-    topics.push_back(std::move(topic));
+  if (is_server_properties(text)) {
+    if (const auto all = read_properties(text, file.name); !all) return fail(all.error());
+    servers.push_back(scalar_node(text, {file.name, 0, 0}));
   }
+  if (!is_topic_description(text)) return {};
+  auto described = read_described_topics(text, file.name);
+  if (!described) return fail(std::move(described.error()));
+  std::ranges::move(described->topics, std::back_inserter(topics));
+  brokers.merge(described->brokers);
   return {};
 }
 
@@ -175,7 +110,7 @@ std::set<std::string> listed_controllers(const SeenProgram& program) {
   if (!list) list = find_value(program, "controller_quorum_bootstrap_servers");
   if (!list || list->text.find(':') == std::string::npos || list->text.starts_with('$')) return {};
   std::set<std::string> names;
-  for (const std::string& one : pieces_of_text(list->text, ',')) names.insert(one.substr(0, one.find('@')));
+  for (const std::string& one : kafka_list(list->text)) names.insert(one.substr(0, one.find('@')));
   return names;
 }
 

@@ -6,17 +6,12 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/import/kafka/topics.hpp"
+#include "scenarios/import/kafka/described_topics.hpp"
 #include "scenarios/import/products/lookup.hpp"
 
 namespace nines::scenarios {
 
 bool is_server_properties(const std::string& text);
-bool is_topic_description(std::string_view text);
-
-// Java's properties, each as `name=value` on its first line. The lines keep their numbers.
-std::string plain_properties(const std::string& text);
-std::vector<ProductValue> properties_in(const Node& text);  // Only those in that form.
 
 struct PlainKafkaFiles {
   std::vector<Node> servers;  // The text of each server.properties.

@@ -5,9 +5,11 @@
 #include <cctype>
 #include <utility>
 
-#include "scenarios/import/kafka/plain_files.hpp"
+#include "scenarios/import/kafka/config_def.hpp"
+#include "scenarios/import/kafka/images.hpp"
 #include "scenarios/import/products/lookup.hpp"
 #include "scenarios/schema/kafka/names.hpp"
+#include "scenarios/text/properties.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -30,6 +32,7 @@ bool is_read_elsewhere(const std::string& name) {
                                 "log.dirs",
                                 "metadata.log.dir",
                                 "heap.opts",
+                                "remote.log.storage.system.enable",
                                 "controller.quorum.voters",
                                 "controller.quorum.bootstrap",
                                 "controller.quorum.fetch.timeout",
@@ -43,6 +46,14 @@ bool is_read_elsewhere(const std::string& name) {
       (setting->of == KafkaSetting::Of::broker || setting->of == KafkaSetting::Of::both))
     return true;
   return std::ranges::any_of(prefixes, [&](const char* prefix) { return name.starts_with(prefix); });
+}
+
+bool is_name_of_setting(const std::string& key) {
+  const auto is_allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '.' || c == '_' || c == '-';
+  };
+  return (key.find('.') != std::string::npos || key == "listeners" || key == "port") &&
+         std::isalpha(static_cast<unsigned char>(key.front())) != 0 && std::ranges::all_of(key, is_allowed);
 }
 
 // People also write the largest number that Java has.
@@ -76,7 +87,7 @@ KafkaValues KafkaSettingsReader::of_topic(const Node& config) {
     const KafkaSetting* setting = kafka_setting(entry.key);
     if (setting != nullptr &&
         (setting->of == KafkaSetting::Of::topic || setting->of == KafkaSetting::Of::both))
-      take(entry.key, entry.value, values);
+      take(entry.key, scalar_node(as_kafka_reads(entry.key, entry.value.flow()), entry.value.place), values);
     else
       note({first_word(entry.key), entry.value.text, entry.value.place, {}, Bearing::small});
   }
@@ -134,14 +145,31 @@ void KafkaSettingsReader::note_others(const SeenProgram& broker) {
   const auto consider = [&](const std::string& name, const std::string& value, const Place& place) {
     if (!name.empty() && !is_read_elsewhere(name)) note({first_word(name), value, place, {}, Bearing::small});
   };
-  for (const Node& variable : broker.configuration.variables)
-    consider(setting_of_variable(text_below(variable, {"name"})), text_below(variable, {"value"}),
-             variable.place);
+  for (const Node& variable : broker.configuration.variables) {
+    const std::string written = text_below(variable, {"name"}), name = setting_of_variable(written);
+    if (is_read_elsewhere(name) && is_ignored_by_kafka_image(broker, written))
+      note({first_word(written), text_below(variable, {"value"}), variable.place,
+            "this image ignores it too; leave out CFG_"});
+    else
+      consider(name, text_below(variable, {"value"}), variable.place);
+  }
   for (const Configuration::File& file : broker.configuration.files) {
     if (!file.path.ends_with("server.properties")) continue;
-    for (const ProductValue& one :
-         properties_in(scalar_node(plain_properties(file.text->text), file.text->place)))
-      consider(one.name, one.text, place_in_file(one, inputs_.files));
+    const auto place_of = [&](int line) {
+      return place_in_file({{}, {}, file.text->place, line}, inputs_.files);
+    };
+    const auto all = read_properties(file.text->text);
+    if (!all) {
+      note({"the file " + file.path, {}, place_of(all.error().front().place.line), all.error().front().what});
+      continue;
+    }
+    // A key that is no name of a setting may be the rest of a password, or of a line that was wrapped.
+    for (const Property& one : *all)
+      if (is_name_of_setting(one.key))
+        consider(one.key, one.value, place_of(one.line));
+      else if (!one.key.empty())
+        note({"a line of server.properties", one.key + '=' + one.value, place_of(one.line),
+              "Kafka has no setting of that name; if it continues the line above, join them"});
   }
 }
 

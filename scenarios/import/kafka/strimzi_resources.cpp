@@ -91,9 +91,8 @@ void read_kafka_resource(const Node& kafka, const Lists& lists, Deployment& depl
       version != nullptr && numbers_of_release(version->text) < std::vector{4, 1})
     set_key(deployment, "cluster.inSync.eligibleLeaders",
             {"false", origin_of(*version, "metadataVersion"), version->place, true});
-  for (const char* key : {"tieredStorage", "quotas"})
-    if (const Node* part = below(kafka, {"spec", "kafka", key}))
-      deployment.unread.push_back({key, part->written(), part->place, "it is not modelled"});
+  if (const Node* quotas = below(kafka, {"spec", "kafka", "quotas"}))
+    deployment.unread.push_back({"quotas", quotas->written(), quotas->place, "it is not modelled"});
   for (const Node* resource : lists.others)
     if (is_of_strimzi(*resource, "KafkaMirrorMaker2"))
       deployment.unread.push_back({"the KafkaMirrorMaker2 " + text_below(*resource, {"metadata", "name"}),

@@ -85,6 +85,7 @@ class TopicsReader {
     if (read.topic.holds_offsets())
       std::erase_if(config.entries, [](const Node::Entry& one) { return one.key == "cleanup.policy"; });
     read.own = settings_.of_topic(config);
+    if (!written.exists) check_tiers(read);
     read.topic.places.insert(read.topic.places.end(), written.places.begin(), written.places.end());
     resolve(read);
     const Node* policy = config.find("cleanup.policy");
@@ -142,6 +143,21 @@ class TopicsReader {
                     fmt::format("expected a whole number from 1 to {} for this cluster", most)});
   }
 
+  // Measured with Kafka 4.4.0.
+  void check_tiers(ReadTopic& read) {
+    const auto tiered = read.own.find(tiered_key);
+    const std::optional<Node> system = value_of_broker(broker_, "remote.log.storage.system.enable", inputs_);
+    if (tiered == read.own.end() || tiered->second.value != "true" || (system && system->text == "true"))
+      return;
+    deployment_.warnings.push_back(
+        {tiered->second.place,
+         "Kafka refuses the topic " + read.topic.name +
+             ", because its brokers have no tiered storage. The "
+             "scenario keeps all its records on the disks; add tieredStorage to the Kafka resource"});
+    read.own.erase(tiered);
+    read.own.erase(local_key);
+  }
+
   // Null if Kafka's default applies.
   const KafkaValue* value_for(const ReadTopic& read, std::string_view key) const {
     for (const KafkaValues* values : {&read.own, &of_brokers_})
@@ -175,7 +191,11 @@ class TopicsReader {
 
   void assume_topic() {
     topics_.push_back(usual_);
-    topics_.back().partitions = {deployment_.brokers.value, assumed("one partition for each broker")};
+    Said<int>& partitions = topics_.back().partitions;
+    if (partitions.value > 1)
+      partitions.how += "; " + assumed("one topic");
+    else
+      partitions = {deployment_.brokers.value, assumed("one partition for each broker")};
     settings_.note({"the list of topics",
                     {},
                     broker_.replicas.place,

@@ -14,6 +14,7 @@ struct WrittenTopic {
   Node partitions{}, replicas{};  // Missing: the brokers' default.
   Node config{};
   std::vector<Place> places{};  // Of the other values that only make it a topic of this cluster.
+  bool exists = false;          // A running cluster has described it, so Kafka has accepted its settings.
 };
 
 // Sets the keys that follow from the settings of the broker and the topics, and Deployment::topics. Topics of one kind need no

@@ -99,6 +99,9 @@ struct SeenProgram {
   Configuration configuration{};    // Only for brokers, servers and Connectors.
   const Node* group = nullptr;      // The part of an operator's resource that describes these pods; `set` is then the resource.
   const Node* project = nullptr;    // Only for a Compose service: the `name` and the `volumes` of its project, at the place of the first file.
+  // Another program of the cluster, such as a controller of Kafka, whose values count for `decided_settings`. Null if there is none.
+  const SeenProgram* decider = nullptr;
+  std::vector<std::string_view> decided_settings{};
 
   const KnownProduct& product() const { return *runs.product; }  // Only for brokers and servers.
   Image image() const { return image_of(text_below(*container, {"image"})); }

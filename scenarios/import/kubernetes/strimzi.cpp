@@ -80,6 +80,8 @@ Result<SeenProgram> program_of_pool(const KnownProduct& product, const Node& poo
     put(container, "image", scalar_node("kafka:" + version->text, version->place));
   if (const Node* config = below(*kafka, {"spec", "kafka", "config"}))
     for (const auto& entry : config->entries) program.configuration.set(entry.key, entry.value);
+  if (const Node* tiers = below(*kafka, {"spec", "kafka", "tieredStorage"}))
+    program.configuration.set("remote.log.storage.system.enable", scalar_node("true", tiers->place));
   if (const Node* rack = below(*kafka, {"spec", "kafka", "rack"}); rack != nullptr && program.label("strimzi.io/broker-role") == "true")
     program.configuration.missing.push_back(
         {"rack", {}, rack->place, "it spreads the replicas of topics; to spread the controllers for certain, give topologySpreadConstraints"});

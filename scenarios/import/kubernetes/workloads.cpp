@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/import/products/lookup.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/import/products/written_files.hpp"
 #include "scenarios/text/quantity.hpp"
@@ -18,7 +19,7 @@ namespace {
 
 constexpr std::size_t most_programs = 2000, most_mounted_files = 1000;
 
-// The container of a pod that runs known software. Labels apply to the first container, unless another one has the image or the variables of it.
+// The container of a pod that runs known software, or else the first one. Labels apply to the first container, unless another one has the image or the variables of it.
 std::optional<SeenProgram> program_in(const Node& pod, const Node& owner) {
   const Node* spec = pod.find("spec");
   const auto& containers = items_below(pod, {"spec", "containers"});
@@ -37,7 +38,6 @@ std::optional<SeenProgram> program_in(const Node& pod, const Node& owner) {
     program.container = &container;
     break;
   }
-  if (!program.runs.is_known()) return std::nullopt;
   return program;
 }
 
@@ -146,6 +146,13 @@ void add_files(const Lists& lists, SeenProgram& program) {
           program.configuration.files.push_back({"application.yaml", &entry.value});
 }
 
+// An image with a private name may get all its settings from ConfigMaps.
+Software software_by_configuration(const Lists& lists, SeenProgram program) {
+  add_variables(lists, *program.container, program.in, program.configuration);
+  add_files(lists, program);
+  return software_configured_in(std::move(program));
+}
+
 // "camunda-zeebe" for the pod "camunda-zeebe-0".
 std::string stem_of(const std::string& name) { return name.substr(0, name.find_last_of('-')); }
 
@@ -157,7 +164,7 @@ void add_running(const Lists& lists, std::vector<SeenProgram>& programs) {
   std::map<std::tuple<SoftwareKey, std::string, std::string>, std::size_t> known;
   for (const Node* pod : lists.pods) {
     auto program = program_in(*pod, *pod);
-    if (!program) continue;
+    if (!program || !program->runs.is_known()) continue;
     const bool is_static = text_below(*pod, {"metadata", "labels", "tier"}) == "control-plane";  // kubeadm names these pods after their nodes.
     program->name = is_static ? program->label("component") : stem_of(program->name);
     const auto [found, is_new] = known.emplace(std::tuple(key_of(program->runs), program->in, program->name), programs.size());
@@ -226,7 +233,9 @@ Result<std::vector<SeenProgram>> declared_programs(const Lists& lists, MadeNodes
   for (const Node* workload : lists.sets) {
     const Node* pod = below(*workload, {"spec", "template"});
     auto program = program_in(pod == nullptr ? *workload : *pod, *workload);
-    if (!program) continue;
+    if (program && !program->runs.is_known() && text_below(*workload, {"kind"}) == "StatefulSet")
+      program->runs = software_by_configuration(lists, *program);
+    if (!program || !program->runs.is_known()) continue;
     const auto replicas = read_replicas(below(*workload, {"spec", "replicas"}), *workload, "replicas of " + shown_name(program->name), 1);
     if (!replicas) return fail(replicas.error());
     program->replicas = *replicas;

@@ -6,6 +6,7 @@
 
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/text/encoding.hpp"
+#include "scenarios/text/properties.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -66,6 +67,27 @@ std::optional<ProductValue> find_in_text(std::string_view text, const Place& pla
   return found;
 }
 
+bool holds_properties(const SeenProgram& program, const Configuration::File& file) {
+  const bool is_of_java = program.runs.product != nullptr && program.product().configuration.as_read != nullptr;
+  return is_of_java && file.path.find(".properties") != std::string::npos;
+}
+
+// Java compares keys exactly.
+std::optional<ProductValue> find_in_properties(const Node& file, std::string_view setting) {
+  std::string key(setting);
+  std::ranges::replace(key, '_', '.');
+  const bool has_lines = file.text.find('\n') != std::string::npos || file.place.line == 0;
+  std::optional<ProductValue> found;
+  for (Property& one : read_properties(file.text).value_or(std::vector<Property>()))
+    if (one.key == key) found = {key, std::move(one.value), file.place, has_lines ? one.line : 0};
+  return found;
+}
+
+bool ignores_variable(const SeenProgram& program, const std::string& name) {
+  const auto ignores = program.runs.product == nullptr ? nullptr : program.product().configuration.ignores_variable;
+  return ignores != nullptr && ignores(program, name);
+}
+
 bool holds_file(std::string_view variable) {
   const auto is_its_own = [&](const KnownProduct& product) { return product.configuration.variable_of_file == variable; };
   return !variable.empty() && std::ranges::any_of(known_products(), is_its_own);
@@ -74,7 +96,8 @@ bool holds_file(std::string_view variable) {
 std::vector<const Node*> configuration_texts(const SeenProgram& program) {
   std::vector<const Node*> texts;
   texts.reserve(program.configuration.files.size());
-  for (const auto& file : program.configuration.files) texts.push_back(file.text);
+  for (const auto& file : program.configuration.files)
+    if (!holds_properties(program, file)) texts.push_back(file.text);
   for (const Node& variable : program.configuration.variables)
     if (const Node* value = variable.find("value"); value != nullptr && holds_file(text_below(variable, {"name"}))) texts.push_back(value);
   return texts;
@@ -119,16 +142,23 @@ std::string without_comments(std::string_view text) {
 }  // namespace
 
 std::optional<ProductValue> find_value(const SeenProgram& program, std::string_view setting) {
+  if (program.decider == nullptr || std::ranges::count(program.decided_settings, setting) == 0) return find_own_value(program, setting);
+  return find_own_value(*program.decider, setting);
+}
+
+std::optional<ProductValue> find_own_value(const SeenProgram& program, std::string_view setting) {
   std::optional<ProductValue> found;
   const auto take = [&](std::optional<ProductValue> value) {
     if (value) found = std::move(value);
   };
   const Configuration& configuration = program.configuration;
   for (const auto& file : configuration.files)
-    if (!file.path.ends_with(".sh")) take(find_in_text(file.text->text, file.text->place, setting));
+    if (!file.path.ends_with(".sh"))
+      take(holds_properties(program, file) ? find_in_properties(*file.text, setting) : find_in_text(file.text->text, file.text->place, setting));
   for (const Node& variable : configuration.variables) {
     const std::string name = text_below(variable, {"name"}), text = text_below(variable, {"value"});
-    if (is_name_of(name, setting) && (variable.find("value") == nullptr || !text.empty())) found = {name, text, variable.place};
+    const bool has_value = variable.find("value") == nullptr || !text.empty();
+    if (is_name_of(name, setting) && has_value && !ignores_variable(program, name)) found = {name, text, variable.place};
     if (holds_file(name)) take(find_in_text(text, variable.place, setting));
   }
   const auto words = command_of(*program.container);
@@ -138,6 +168,8 @@ std::optional<ProductValue> find_value(const SeenProgram& program, std::string_v
   }
   if (found && found->text.size() > 3 && found->text.starts_with('$'))  // $(NAME) or ${NAME}
     if (const Node* value = configuration.variable(found->text.substr(2, found->text.size() - 3))) found = {found->name, value->text, value->place};
+  if (const auto as_read = program.runs.product == nullptr ? nullptr : program.product().configuration.as_read; found && as_read != nullptr)
+    found->text = as_read(setting, found->text);
   return found;
 }
 
@@ -165,6 +197,9 @@ std::vector<std::string> whole_values(const SeenProgram& program, std::string_vi
     std::vector<std::string> more = whole_values_in(text->text, setting);
     std::move(more.begin(), more.end(), std::back_inserter(values));
   }
+  for (const auto& file : program.configuration.files)
+    if (const auto value = holds_properties(program, file) ? find_in_properties(*file.text, setting) : std::nullopt)
+      values.push_back(program.product().configuration.as_read(setting, value->text));
   for (const Node& variable : program.configuration.variables)
     if (is_name_of(text_below(variable, {"name"}), setting))
       values.push_back(variable.find("value") == nullptr ? "$" : text_below(variable, {"value"}));
@@ -195,6 +230,15 @@ std::optional<ProductValue> label_of_block(const SeenProgram& program, std::stri
     }
   }
   return std::nullopt;
+}
+
+Software software_configured_in(SeenProgram program) {
+  for (const KnownProduct& product : known_products()) {
+    program.runs = {.product = &product};
+    const auto is_set = [&](std::string_view setting) { return find_value(program, setting).has_value(); };
+    if (std::ranges::any_of(product.images.own_settings, is_set)) return program.runs;
+  }
+  return {};
 }
 
 bool has_word(const SeenProgram& program, std::string_view word) {

@@ -91,26 +91,18 @@ void read_settings(const SeenProgram& member, std::span<const SourceFile> files,
 }
 
 // "3" for rabbitmq:3-management. Empty unless the tag names only a major release.
-std::string major_release_of(const Image& image) {
-  std::string major = image.tag.substr(0, image.tag.find('-'));
+std::string major_release_of(const std::string& tag) {
+  std::string major = tag.substr(0, tag.find('-'));
   return major.size() <= 2 && std::all_of(major.begin(), major.end(), is_digit) ? major : std::string();
 }
 
 void choose_profile(const SeenProgram& member, const KnownProduct& product, Deployment& deployment) {
   const Node* image = member.container->find("image");
-  const Image parts = member.image();
-  const ProductImages& images = product.images;
-  const bool is_of_vendor = (!images.vendor_prefix.empty() && parts.name.starts_with(images.vendor_prefix)) ||
-                            (!images.vendor_repository.empty() && parts.repository.find(images.vendor_repository) != std::string::npos);
-  // The tag of an image of another name is a release of the product only if it has the usual major number.
-  const bool has_usual_major = parts.release.starts_with(product.profile.releases.substr(0, product.profile.releases.find('.') + 1));
-  const KnownProduct* named = software_of_image(parts).product;
-  const bool has_own_numbers = is_of_vendor || ((named == nullptr || named->title != product.title) && !has_usual_major);
-  const std::string release = has_own_numbers ? std::string() : parts.release, title(product.title);
+  const std::string tag = tag_of_product(member), release = release_of_tag(tag), title(product.title);
   deployment.profile = {std::string(product.profile.name), assumed("the files name no release of ") + title};
   if (image == nullptr) return;
   if (release.empty()) {
-    const std::string major = has_own_numbers ? std::string() : major_release_of(parts);
+    const std::string major = major_release_of(tag);
     if (major.empty() || product.profile.releases.empty()) return;
     deployment.profile.how = assumed("the files name only the major release of ") + title;
     if (!product.profile.releases.starts_with(major + '.'))
@@ -118,7 +110,7 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
     return;
   }
   deployment.profile = {std::string(product.profile.name), origin_of(*image, shown_name(image->text)), image->place, true};
-  deployment.version = {parts.tag, {}, image->place};
+  deployment.version = {tag, {}, image->place};
   const std::size_t dot = std::min(release.find('.'), release.size());
   const ReleaseNumber number{read_whole(release.substr(0, dot)).value_or(0), read_whole(release.substr(std::min(dot + 1, release.size()))).value_or(0)};
   std::string_view described = product.profile.releases;
@@ -132,6 +124,17 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
 }
 
 }  // namespace
+
+std::string tag_of_product(const SeenProgram& member) {
+  const KnownProduct& product = member.product();
+  const Image image = member.image();
+  if (const auto release_of_vendor = product.images.release_of_vendor)
+    if (std::optional<std::string> release = release_of_vendor(image)) return std::move(*release);
+  // The tag of an image of another name is a release of the product only if it has the usual major number.
+  const bool has_usual_major = image.release.starts_with(product.profile.releases.substr(0, product.profile.releases.find('.') + 1));
+  const KnownProduct* named = software_of_image(image).product;
+  return has_usual_major || (named != nullptr && named->title == product.title) ? image.tag : std::string();
+}
 
 Result<void> read_product(const SeenProgram& member, std::span<const SourceFile> files, const Catalogs& catalogs, Deployment& deployment) {
   const KnownProduct& product = member.product();

@@ -7,6 +7,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/import/kafka/config_def.hpp"
+#include "scenarios/import/kafka/images.hpp"
 #include "scenarios/import/kubernetes/etcd_operators.hpp"
 #include "scenarios/import/kubernetes/rabbitmq_operator.hpp"
 #include "scenarios/import/kubernetes/redpanda_operator.hpp"
@@ -66,15 +68,21 @@ KnownProduct row_of_kafka() {
   using enum ProductUnit;
   constexpr std::string_view static_quorum = "Strimzi uses a static quorum, so it cannot scale the controllers; see its manual";
   return {.title = "Kafka",
-          .images = {.names = {"kafka", "kafka-native", "cp-kafka", "cp-server"}, .vendor_prefix = "cp-", .vendor_repository = "strimzi"},
-          .profile = {"kafka-kraft-4", "4."},
+          .images = {.names = {"kafka", "kafka-native", "cp-kafka", "cp-server"},
+                     .command = "kafka-server-start",
+                     .own_variables = {"KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES"},
+                     .release_of_vendor = kafka_release_of_vendor,
+                     .own_settings = {"process_roles"}},
+          .profile = {kafka_controllers_profile, "4."},
           .configuration = {.prefixes = {"kafka_", "kafka_cfg_"},
                             .settings = {{"controller_quorum_fetch_timeout_ms", milliseconds, "raft.electionTimeout"},
                                          {"controller_quorum_election_timeout_ms", milliseconds, "raft.voteTimeoutMin"},
                                          {"controller_quorum_election_timeout_ms", twice_milliseconds, "raft.voteTimeoutMax"},
                                          {"controller_quorum_election_backoff_max_ms"},
                                          {"controller_quorum_append_linger_ms", milliseconds_or_none, "service.linger"}},
-                            .timers = TimerRule::fixed_vote_timeouts},
+                            .timers = TimerRule::fixed_vote_timeouts,
+                            .as_read = as_kafka_reads,
+                            .ignores_variable = is_ignored_by_kafka_image},
           .members = {.groups = RaftGroups::one,
                       .votes = votes_in_kafka,
                       .only_stores = is_broker_of_kafka,

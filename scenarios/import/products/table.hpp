@@ -24,8 +24,9 @@ struct ProductImages {
   NameList own_variables{};       // Only a server has one of these variables,
   NameList own_flags{};           // or one of these flags.
   std::string_view needs_word{};  // Without this word in the command, the image runs something else.
-  // Images whose tags are not releases of the product: the beginning of their name, and a part of their repository.
-  std::string_view vendor_prefix{}, vendor_repository{};
+  // The product's release in the image of a vendor with its own numbers. Empty if it is not known, and nothing for other images.
+  std::optional<std::string> (*release_of_vendor)(const Image&) = nullptr;
+  NameList own_settings{};         // Only a server has one of these in its ConfigMaps or files.
   bool is_named_by_label = false;  // Any image with the first name in it counts, if app.kubernetes.io/name is that name.
 };
 
@@ -69,6 +70,9 @@ struct ProductConfiguration {
   std::vector<ProductSetting> settings{};
   TimerRule timers = TimerRule::none;
   void (*read_more)(const SeenProgram&, std::span<const SourceFile>, Deployment&) = nullptr;
+  // Only for a product that reads Java's properties: the value of a setting as the product understands it.
+  std::string (*as_read)(std::string_view setting, std::string_view text) = nullptr;
+  bool (*ignores_variable)(const SeenProgram&, std::string_view name) = nullptr;
 };
 
 enum class RaftGroups : std::uint8_t { one, many, none };

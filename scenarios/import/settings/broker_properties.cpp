@@ -7,6 +7,7 @@
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/kubernetes/lists.hpp"
 #include "scenarios/import/helm/resources.hpp"
+#include "scenarios/text/properties.hpp"
 #include "scenarios/text/encoding.hpp"
 
 namespace nines::scenarios {
@@ -142,24 +143,15 @@ Place BrokerProperties::block_of(const Node& text) {
   return {text.place.file, text.place.line, static_cast<int>(std::min(line.find_first_not_of(' '), line.size()))};
 }
 
-// The format is that of java.util.Properties.load.
 void BrokerProperties::add_lines(const Node& text, const Place& block, const std::string& from) {
   if (!has_assignment(text.text)) return;
-  std::string_view rest = text.text;
-  for (int number = 1; !rest.empty(); ++number) {
-    std::string line(without_blanks(take_line(rest)));
-    if (line.starts_with('#') || line.starts_with('!')) continue;
-    const Place place = block.file.empty() ? text.place : Place{block.file, block.line + number, block.column + 1};
-    for (; line.ends_with('\\') && !line.ends_with("\\\\") && !rest.empty(); ++number) {
-      line.pop_back();
-      line += without_blanks(take_line(rest));
-    }
-    const std::size_t end = line.find_first_of("=: \t");
-    if (end == std::string::npos) continue;
-    std::string_view value = without_blanks(std::string_view(line).substr(end));
-    if (value.starts_with('=') || value.starts_with(':')) value.remove_prefix(1);
-    add_value(PropertySource::file, line.substr(0, end), scalar_at(value, place), from);
+  const auto place_of = [&](int line) { return block.file.empty() ? text.place : Place{block.file, block.line + line, block.column + 1}; };
+  const auto all = read_properties(text.text);
+  if (!all) {
+    const Error& error = all.error().front();
+    return add({PropertySource::file, "", "", place_of(error.place.line), from, origin_of(text, from), error.what});
   }
+  for (const Property& one : *all) add_value(PropertySource::file, one.key, scalar_at(one.value, place_of(one.line)), from);
 }
 
 void BrokerProperties::add_text(PropertySource source, const Node& text, const std::string& from) {

@@ -94,6 +94,8 @@ constexpr SettingNames
     compression{"camunda.cluster.compression-algorithm", "zeebe.broker.cluster.messageCompression"},
     priorities{"camunda.cluster.raft.priority-election-enabled", "zeebe.broker.cluster.raft.enablePriorityElection"},
     flushes{"camunda.cluster.raft.flush-enabled", "zeebe.broker.cluster.raft.flush.enabled"},
+    watches_disk{"camunda.data.primary-storage.disk.monitoring-enabled", "zeebe.broker.data.disk.enableMonitoring",
+                 "zeebe.broker.data.diskUsageMonitoringEnabled"},
     memory_strategy{"camunda.data.primary-storage.rocks-db.memory-allocation-strategy", "zeebe.broker.experimental.rocksdb.memoryAllocationStrategy"},
     limits_writes{"camunda.processing.flow-control.write.enabled", "zeebe.broker.flowControl.write.enabled"},
     throttles{"camunda.processing.flow-control.write.throttle.enabled", "zeebe.broker.flowControl.write.throttling.enabled"},
@@ -264,6 +266,12 @@ class TableReader {
       if (property == nullptr) continue;
       const Said<double> free{1 - used, property->how + ": the rest of the disk", property->place, !property->place.file.empty()};
       deployment_.disk_shares.emplace_back(setting.key, free);
+    }
+    // Without the check, a broker needs no free space (Zeebe's DiskSpaceUsageMonitorStep.java).
+    if (const BrokerProperty* off = switched(lookup_.find(table::watches_disk), "false")) {
+      deployment_.disk_shares.clear();
+      for (const NumberSetting& setting : table::watermarks) set(setting.key, "0B", *off, ": no free space is required");
+      deployment_.warnings.push_back({off->place, off->label + ": brokers accept commands until their disks are full, and then they crash"});
     }
   }
 

@@ -26,7 +26,7 @@ struct Inputs {
   std::shared_ptr<const Basis> basis{};  // For a scenario with `from:`. with_basis() of import/from.hpp sets it.
   // If set, it reads the files that the scenario names, for example from git. It has the parameters of read_text().
   std::function<Result<std::string>(const std::string&, std::size_t)> reader{};
-  // If `scenario` is itself a file of Kafka, it stands for the whole cluster, and not only for the controllers. That needs a simulation.
+  // Files of Kafka stand for the whole cluster, and not only for the controllers, unless the scenario names a profile. That needs a simulation.
   bool means_data{};
 
   Result<std::string> read_file(const std::string& path, std::size_t limit) const;

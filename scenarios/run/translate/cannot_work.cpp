@@ -17,6 +17,7 @@
 #include "scenarios/run/translate/pods.hpp"
 #include "scenarios/run/translate/start_obstacles.hpp"
 #include "scenarios/run/translate/thresholds.hpp"
+#include "scenarios/run/translate/unread_alarms.hpp"
 #include "scenarios/schema/backup.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/kafka/topics.hpp"
@@ -313,6 +314,7 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
     else
       alarms.insert(alarms.end(), found.begin(), found.end());
   }
+  for (analysis::Alarm& alarm : alarms) alarm = unless_unread(std::move(alarm), scenario);
   if (scenario.clusters.size() > 1)
     for (analysis::Alarm& alarm : alarms) alarm.text = analysis::plain(name) + ": " + alarm.text;
   alarms.insert(alarms.end(), thresholds.begin(), thresholds.end());

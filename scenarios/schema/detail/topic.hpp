@@ -23,6 +23,7 @@ struct Topic {
   std::vector<Place> places{};       // Of these values in the user's files. That of the name comes first.
   bool is_tiered = false;            // Closed segments are copied to an object storage.
   Duration local_retention{0};       // Then the disks keep them only so long; 0: as `retention`.
+  bool is_minimum_capped = false;    // The minimum that was asked for exceeds `replication`.
 
   bool holds_offsets() const { return name == offsets_topic; }
   int tolerated() const { return replication - min_replicas; }

@@ -103,6 +103,7 @@ Topic resolved_topic(const TopicDocument& written, const Cluster& cluster, Conte
   take(written.is_tiered, topic.is_tiered);
   take(written.local_retention, topic.local_retention);
   take(written.retention_bytes, topic.retention_bytes);
+  topic.is_minimum_capped = topic.min_replicas > topic.replication;
   topic.min_replicas = std::min(topic.min_replicas, topic.replication);
   if (written.name.ok && !is_topic_name(topic.name)) context.error(written.name.place, topic_name_expected);
   if (written.replication.ok && topic.replication > cluster.brokers)
@@ -148,7 +149,7 @@ void resolve_in_sync_rules(const ClusterDocument& written, Cluster& cluster, Con
                     "('inSync.tiered')");
   const auto& given = written.in_sync->min_replicas;
   if (const int least = product.in_sync.value().rules.min_replicas;
-      given.given && least > cluster.replication)
+      given.given && least > cluster.replication && product.in_sync.value().caps_minimum)
     context.warning(given.place, fmt::format("a minimum of {} counts as {}, the number of replicas", least,
                                              cluster.replication));
   cluster.product = std::make_shared<const Product>(std::move(product));

@@ -45,7 +45,8 @@ Topic usual_topic(const Cluster& cluster) {
           .retention = cluster.footprint.retention,
           .retention_bytes = product.retention_bytes,
           .is_tiered = product.is_tiered,
-          .local_retention = product.local_retention};
+          .local_retention = product.local_retention,
+          .is_minimum_capped = product.rules.min_replicas > cluster.replication};
 }
 
 std::vector<Topic> topics_of(const Cluster& cluster) {

@@ -1,5 +1,7 @@
 #include "tests/scenarios/import/imports.hpp"
 
+#include <regex>
+
 #include <gtest/gtest.h>
 
 namespace nines::scenarios {
@@ -57,5 +59,7 @@ Imported import_files(const std::vector<SourceFile>& files, const ImportSettings
     return std::nullopt;
   }));
 }
+
+std::string without_comments(const std::string& scenario) { return std::regex_replace(scenario, std::regex(" *#.*\n"), "\n"); }
 
 }  // namespace nines::scenarios

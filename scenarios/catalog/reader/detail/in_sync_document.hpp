@@ -24,7 +24,7 @@ struct InSyncDocument {
   Cited<std::int64_t> retention_bytes{}, receive_buffer_bytes{}, send_buffer_bytes{};
   Cited<int> fetchers{};
   Cited<Duration> consumer_timeout{}, metadata_age{}, group_session{}, local_retention{};
-  Cited<bool> is_tiered{};
+  Cited<bool> is_tiered{}, caps_minimum{};
 };
 
 template <>

@@ -15,6 +15,7 @@
 #include "models/workload/capacity.hpp"
 #include "models/world/consequences.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
+#include "scenarios/run/translate/unread_alarms.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -191,8 +192,9 @@ std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, con
         scenario.clusters.size() > 1 ? analysis::plain(design.cluster.name) + ": " : "";
     for (const SelfDefeat& rule : self_defeats)
       if (const auto sentence = rule.sentence(design))
-        alarms.push_back(
-            {analysis::Alarm::Kind::self_defeating, design.cluster.name, prefix + *sentence, {rule.subject}});
+        alarms.push_back(unless_unread(
+            {analysis::Alarm::Kind::self_defeating, design.cluster.name, prefix + *sentence, {rule.subject}},
+            scenario));
   }
   return alarms;
 }
