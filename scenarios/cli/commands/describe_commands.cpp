@@ -161,7 +161,11 @@ Exit validate(const Arguments& arguments) {
   for (const BatchFile& found : files_to_validate(arguments)) {
     const std::string& operand = found.path;
     const CheckedFile file = checked_operand(found, arguments.settings);
-    verdicts.push_back({operand, file.refusal ? "invalid" : file.size.empty() ? "valid" : "valid, " + file.size, file.kind, file.command, "", ""});
+    verdicts.push_back({operand,
+                        file.refusal        ? "invalid"
+                        : file.size.empty() ? "valid"
+                                            : "valid, " + file.size,
+                        file.kind, file.refusal ? "" : file.command, "", ""});
     if (file.refusal) {
       log_plain(file.refusal->text);
       exit = file.refusal->exit;

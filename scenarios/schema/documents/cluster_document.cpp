@@ -100,6 +100,18 @@ struct LoadRate {
   }
 };
 
+// A peak in any unit that a load may have.
+struct PeakRate {
+  using Value = StatedLoad;
+  static bool read(const Node& node, StatedLoad& out, Context& context) {
+    const bool is_of_bytes = node.kind == Node::Kind::scalar && (node.text.find('B') != std::string::npos || node.text.find("bit") != std::string::npos);
+    if (!is_of_bytes) return LoadRate::read(node, out, context);
+    out.counts_bytes = true;
+    return Bandwidth::read(node, out.count, context);
+  }
+  static std::string schema(Definitions& definitions) { return any_of({LoadRate::schema(definitions), Bandwidth::schema(definitions)}); }
+};
+
 // The rate in the busy hours. A load for a day or longer arrives in these hours, and one for more than a day only on working days.
 Written<double> busy_rate(const Written<StatedLoad>& stated, const LoadDocument& load) {
   constexpr double day_s = 86'400;
@@ -177,8 +189,8 @@ struct Table<LoadDocument> {
                                                                            "Only for Kafka: how often each entry is read. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_rate>(
             "rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
-        optional_field<Rate, &LoadDocument::peak>("peak",
-                                                  "The highest rate of instances or appends. The cluster must carry it while everything runs."),
+        optional_field<PeakRate, &LoadDocument::peak>(
+            "peak", "The highest rate of instances, tasks, appends or bytes. The cluster must sustain it while everything runs."),
         optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(
             "busyHours", "The hours of a day in which the load arrives. A load per day, week, month or year is divided among them. Default: 24."),
         optional_field<Real<1000, 366'000>, &LoadDocument::working_days>(

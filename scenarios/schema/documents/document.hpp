@@ -139,7 +139,7 @@ struct LoadDocument {
   Written<double> busy_hours{}, working_days{};
   Written<double> throughput{}, consumer_groups{};
   Written<StatedLoad> assumed{};
-  Written<double> peak{};
+  Written<StatedLoad> peak{};
 };
 
 struct ControllersDocument {

@@ -3,13 +3,33 @@
 
 namespace nines::scenarios {
 
+namespace {
+
+// The name of a zone or a rack. It may be a whole number, as the zones of Azure are.
+struct NameOrNumber {
+  using Value = std::string;
+  static constexpr int most = 1'000'000;
+  static bool read(const Node& node, std::string& out, Context& context) {
+    const std::int64_t number = node.kind == Node::Kind::scalar ? read_whole(node.text).value_or(-1) : -1;
+    if (number < 0 || number > most) return Name::read(node, out, context);
+    Node quoted = node;
+    quoted.quoted = true;
+    return Name::read(quoted, out, context);
+  }
+  static std::string schema(Definitions& definitions) {
+    return any_of({Name::schema(definitions), called(Integer<0, most>::schema(definitions), "a number")});
+  }
+};
+
+}  // namespace
+
 template <>
 struct Table<ZoneDocument> {
   static const char* name() { return "zoneWithRacks"; }
   static Fields<ZoneDocument> fields() {
     static constexpr Field<ZoneDocument> all[]{
-        required<Name, &ZoneDocument::name>("name", "The name of the zone within its region."),
-        required<List<Sited<Name>, 1>, &ZoneDocument::racks>("racks", "The racks of the zone. Nodes are distributed over them in turn."),
+        required<NameOrNumber, &ZoneDocument::name>("name", "The name of the zone within its region."),
+        required<List<Sited<NameOrNumber>, 1>, &ZoneDocument::racks>("racks", "The racks of the zone. Nodes are distributed over them in turn."),
     };
     return all;
   }
@@ -21,9 +41,11 @@ struct ZoneText {
   using Value = ZoneDocument;
   static bool read(const Node& node, ZoneDocument& out, Context& context) {
     if (node.kind == Node::Kind::map) return Object<ZoneDocument>::read(node, out, context);
-    return read_into<Name>(node, out.name, context);
+    return read_into<NameOrNumber>(node, out.name, context);
   }
-  static std::string schema(Definitions& definitions) { return any_of({Name::schema(definitions), Object<ZoneDocument>::schema(definitions)}); }
+  static std::string schema(Definitions& definitions) {
+    return any_of({NameOrNumber::schema(definitions), Object<ZoneDocument>::schema(definitions)});
+  }
 };
 
 }  // namespace

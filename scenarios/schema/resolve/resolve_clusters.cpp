@@ -187,13 +187,24 @@ void resolve_appends(const LoadDocument& load, Cluster& cluster, Context& contex
     context.explain_default(cluster.path + ".load.size", "1KiB", "assumption");
 }
 
+// Converts the peak to instances or appends a second.
+void resolve_peak(const LoadDocument& load, Cluster& cluster, Context& context) {
+  const bool counts_instances = load.kind == Load::Kind::process_instances;
+  double& per_s = cluster.load.peak_per_s;
+  per_s = load.peak->count / load.peak->unit_s;
+  if (load.peak->counts_bytes) per_s /= std::max(1.0, static_cast<double>(cluster.load.bytes));
+  if (load.peak->counts_tasks && load.tasks.ok) per_s /= std::max(1.0, *load.tasks);
+  if (load.peak->counts_bytes && counts_instances)
+    context.error(load.peak.place, "the load counts process instances, so its peak needs a rate such as 200/s");
+  if (load.peak->counts_tasks && !counts_instances) context.error(load.peak.place, "tasks belong to processInstances");
+}
+
 void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& context) {
   if (!written.load.ok) return;
   const LoadDocument load = with_unit(*written.load, cluster, context);
   cluster.load.kind = load.kind;
   const Written<double>& rate = load.kind == Load::Kind::appends ? load.appends : load.process_instances;
   cluster.load.is_assumed = load.assumed.ok && rate.given && *rate == load.assumed->count / load.assumed->unit_s;
-  if (load.peak.ok) cluster.load.peak_per_s = *load.peak;
   if (load.busy_hours.ok) cluster.load.busy_hours = *load.busy_hours;
   if (load.working_days.ok) cluster.load.working_days = *load.working_days;
   switch (load.kind) {
@@ -209,6 +220,7 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
       break;
     case Load::Kind::appends: resolve_appends(load, cluster, context); break;
   }
+  if (load.peak.ok) resolve_peak(load, cluster, context);
   if (cluster.load.appends_per_s <= 0) context.error(written.load.place, "a load of nothing: write 'load: none'");
   if (cluster.load.appends_per_s > 1e6 * cluster.partitions)
     context.error(written.load.place, "more than a million appends a second for a partition is no load that any disk carries");

@@ -39,13 +39,14 @@ constexpr ShortName short_name_rows[] = {{"brokers", "cluster*.brokers", &ShapeC
                                          {"load", "cluster*.load.processInstances", nullptr},
                                          {"tasks", "cluster*.load.tasksPerInstance", nullptr},
                                          {"election-timeout", "cluster*.raft.electionTimeout", &ShapeChanges::election_timeout}};
-// Kafka's names for two of them. Its other names are in kafka_names.cpp.
-constexpr ShortName kafka_shape_rows[] = {{"default.replication.factor", "cluster*.replication", &ShapeChanges::replicas},
+// Other names for two of them: the key of a cluster, and Kafka's. Its remaining names are in kafka_names.cpp.
+constexpr ShortName other_shape_rows[] = {{"replication", "cluster*.replication", &ShapeChanges::replicas},
+                                          {"default.replication.factor", "cluster*.replication", &ShapeChanges::replicas},
                                           {"replication.factor", "cluster*.replication", &ShapeChanges::replicas},
                                           {"num.partitions", "cluster*.partitions", &ShapeChanges::partitions}};
 
 const ShortName* short_name_row(std::string_view name) {
-  for (const std::span<const ShortName> rows : {std::span<const ShortName>(short_name_rows), std::span<const ShortName>(kafka_shape_rows)})
+  for (const std::span<const ShortName> rows : {std::span<const ShortName>(short_name_rows), std::span<const ShortName>(other_shape_rows)})
     if (const auto found = std::ranges::find(rows, name, &ShortName::name); found != rows.end()) return &*found;
   return nullptr;
 }

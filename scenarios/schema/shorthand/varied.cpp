@@ -36,17 +36,24 @@ std::size_t first_value(std::string_view text) {
   return read_load(text.substr(0, end_of_load)) ? end_of_load : next_comma(text, 0);
 }
 
+// Turns a key of the cluster, such as "spread", into its path. Short names and sections come first.
+std::string with_cluster_path(const std::string& name) {
+  const Fields<ClusterDocument> keys = Table<ClusterDocument>::fields();
+  const bool is_key = std::any_of(keys.begin(), keys.end(), [&](const AnyField& key) { return name == key.name; });
+  return is_key && !is_short_name(name) && !is_section(name) ? "cluster." + name : name;
+}
+
 // A name without a dot is a short name or a whole section.
 void check_name(const std::string& name, const Place& place, Context& context) {
   if (name.find('.') != std::string::npos || is_short_name(name) || is_section(name)) return;
-  context.error(place, fmt::format("'{:.60}' cannot be varied. The short names are {}; any other value has a path, such as cluster.state", name,
+  context.error(place, fmt::format("'{:.60}' cannot be varied. The short names are {}; any other value has a path, such as operations.coverage", name,
                                    fmt::join(short_names(), ", ")));
 }
 
 Node::Entry axis_entry(const std::string& text, Context& context) {
   const Place place{"--vary " + text.substr(0, 200), 0, 0};
   const std::size_t equals = std::min(text.find('='), text.size());
-  Node::Entry entry{text.substr(0, equals), place, tree::list({}, place)};
+  Node::Entry entry{with_cluster_path(text.substr(0, equals)), place, tree::list({}, place)};
   check_name(entry.key, place, context);
   for (const std::string& written : varied_values(std::string_view(text).substr(std::min(equals + 1, text.size())))) {
     if (auto value = value_of({written, place}))

@@ -13,7 +13,7 @@ struct StatedLoad {
   std::string unit = "s";  // As a scenario writes it: "day".
   double unit_s = 1;
   bool counts_tasks = false;
-  bool counts_bytes = false;  // Only options have such loads.
+  bool counts_bytes = false;  // Only options and peaks have such loads.
 
   std::string text() const;  // As it is read: "20000/day", "100 tasks/s", "1000B/s".
 };

@@ -46,6 +46,7 @@ broken() {
   expect 3 "a broken $1" "$NINES" validate "bad-${1##*/}"
   says err "bad-${1##*/}:$3"
   says out invalid
+  ! grep -q "nines [a-z]* .*bad-" out || fail "a command is proposed for the invalid $1"
 }
 broken needs.yaml 's/load:/laod:/' 2:1
 broken prices.yaml '$a colour: blue' "$(($(wc -l <prices.yaml) + 1)):1"

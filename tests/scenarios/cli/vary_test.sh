@@ -41,7 +41,7 @@ says out "load=2/s"
 expect 3 "no axis" "$NINES" sweep small.yaml
 says err "--vary"
 expect 2 "no values" "$NINES" sweep small.yaml --vary members
-expect 2 "an unknown name" "$NINES" sweep small.yaml --vary replication=1,3
+expect 2 "an unknown name" "$NINES" sweep small.yaml --vary copies=1,3
 says err "replicas"
 expect 2 "two names of one value" "$NINES" sweep small.yaml --vary members=3 --vary brokers=5
 expect 2 "a value twice" "$NINES" sweep small.yaml --vary members=3,3

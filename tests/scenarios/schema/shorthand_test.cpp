@@ -4,6 +4,7 @@
 #include <string>
 
 #include "scenarios/schema/scenario.hpp"
+#include "scenarios/schema/shorthand/varied.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {
@@ -70,6 +71,29 @@ TEST(Shorthand, ALoadKeepsItsUnit) {
 TEST(Shorthand, AWrongValueIsRefusedLikeThatOfAPath) {
   EXPECT_EQ(refusal(everywhere, {"load", "many"}).find("accepted"), std::string::npos);
   EXPECT_NE(refusal(everywhere, {"region", "[a, b]"}).find("expected one value"), std::string::npos);
+}
+
+TEST(Shorthand, TheKeysOfAClusterCanBeVariedByTheirNames) {
+  EXPECT_EQ(changed(three_zones(), {{"replication", "1"}}).clusters.front().replication, 1);
+  Sweep sweep;
+  ASSERT_TRUE(add_varied_axes({"replication=1,3", "spread=zone,node"}, sweep));
+  EXPECT_EQ(sweep.axes.back().name, "cluster.spread");
+  EXPECT_FALSE(add_varied_axes({"replication=1,3", "replicas=1,3"}, sweep));
+}
+
+TEST(Shorthand, ZonesAndRacksMayBeNumbers) {
+  const Scenario scenario = changed(three_zones(), {{"topology",
+                                                     "{regions: [{name: west, zones: [1, 2, {name: 3, racks: [1, 2]}]}], "
+                                                     "nodePools: {brokers: {zones: west/*, nodes: 3}}}"}});
+  EXPECT_EQ(scenario.topology.regions.front().zones.back().name, "west/3");
+}
+
+TEST(Shorthand, APeakMayHaveAnyUnitOfALoad) {
+  const auto peak_of = [](const char* load) { return changed(three_zones(), {{"cluster.load", load}}).clusters.front().load.peak_per_s; };
+  EXPECT_EQ(peak_of("{throughput: 100KiB/s, size: 2KiB, peak: 200KiB/s}"), 100);
+  EXPECT_EQ(peak_of("{throughput: 100KiB/s, size: 2KiB, peak: 200/s}"), 200);
+  EXPECT_EQ(peak_of("{processInstances: 50 tasks/s, tasksPerInstance: 5, peak: 100 tasks/s}"), 20);
+  EXPECT_NE(refusal(three_zones(), {"cluster.load", "{processInstances: 5/s, peak: 1MB/s}"}).find("counts process instances"), std::string::npos);
 }
 
 }  // namespace shorthand_test
