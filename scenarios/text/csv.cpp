@@ -253,9 +253,12 @@ Result<CsvTable> visit_sheet(std::string_view text, const std::string& file, con
     if (record.fields.size() >= named && record.fields.size() < columns) record.fields.resize(columns);
     if (record.fields.size() != columns) {
       const bool is_decimal = record.fields.size() > columns && header.separator == ',';
+      const char* const hint = is_decimal                       ? "; a text or number with a comma needs double quotes"
+                               : record.fields.size() < columns ? "; if a long line was wrapped, join its parts"
+                                                                : "";
       reader.error(record.line, 1,
                    std::to_string(record.fields.size()) + (record.fields.size() == 1 ? " field" : " fields") + ", where the header has " +
-                       std::to_string(named) + (is_decimal ? "; a text or number with a comma needs double quotes" : ""));
+                       std::to_string(named) + hint);
       continue;
     }
     if (!visit(table, record)) break;

@@ -69,6 +69,7 @@ std::string updating_command(const Arguments& arguments, const Scenario& scenari
   for (const std::string& name : columns.cause) add("--column", "cause=", name);
   for (const auto& [name, value] : columns.where) add("--where", name, '=' + value);
   add("--dates", "", columns.dates ? Enum<Dates>::word(*columns.dates) : "");
+  add("--decimal", "", columns.decimal ? Enum<DecimalMark>::word(*columns.decimal) : "");
   add("--gaps", "", columns.gaps ? Enum<MissingSamples>::word(*columns.gaps) : "");
   add("--duration-unit", "", columns.duration_unit);
   add("--open-until", "", columns.open_until);
@@ -111,6 +112,9 @@ Exit answer_period(const Arguments& arguments, const Source& source) {
   analysis::Book book = book_of(period, verdict);
   if (log->elements.size() > 1)
     book.answer.alarms.push_back(fmt::format("The log has {} services, and all count as this cluster. Choose one with --where.", log->elements.size()));
+  const auto has_no_length = [](const IncidentRecord& record) { return record.end == record.start; };
+  if (const auto rows = std::ranges::count_if(log->records, has_no_length); rows > 0 && shortest > 0s)
+    book.answer.alarms.push_back(fmt::format("Records that end when they start ({}) count as no outage. Give them times of day or a length.", rows));
   const bool names_element = log->subject == IncidentLog::Subject::elements;
   book.answer.next = {"Update the rates: " + updating_command(arguments, scenario, window) + (names_element ? " --scope cluster --elements 1" : "")};
   return show_agreement(arguments, book, verdict.agreement);

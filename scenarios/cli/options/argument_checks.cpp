@@ -105,7 +105,8 @@ void check_batch(const Arguments& arguments, const Wrong& wrong) {
 
 void check_observed(const Arguments& arguments, const Wrong& wrong) {
   const ObservedOptions& observed = arguments.observed;
-  for (const char* option : {"fault-at", "shortest", "window", "column", "dates", "duration-unit", "gaps", "open-until", "time-format", "where"})
+  for (const char* option :
+       {"fault-at", "shortest", "window", "column", "dates", "decimal", "duration-unit", "success", "gaps", "open-until", "time-format", "where"})
     if (arguments.has_typed(option) && observed.log.empty()) wrong(std::string("--") + option + " needs --observed");
   if (!observed.is_asked()) return;
   const bool is_drill = arguments.command == Command::incident;

@@ -218,8 +218,12 @@ std::vector<Option> options_into(Arguments& a) {
        text(a.observed.log), Option::in_logs},
       {"fault-at", "TIME", "when the fault began, after the first request (default: at the first failure or long wait)", of_incident,
        duration(a.observed.fault_at, 0s, 24h, "a duration such as 60s"), Option::in_logs},
-      {"column", "WHAT=NAME", "the name of the column for sent, latency, result or client; may be repeated", of_incident,
+      {"column", "WHAT=NAME", "the name of the column for sent, latency, end, result or client; may be repeated", of_incident,
        request_columns(a.fit.columns), Option::in_logs},
+      {"success", "RESULT,...", "the results of successful requests, such as 200,404 (default: ok, true, 200 to 399 and the like)", of_incident,
+       list(
+           a.fit.columns.successes, [](std::string_view result) { return !result.empty(); }, "results such as 200,404"),
+       Option::in_logs},
       {"observed", "FILE", "compare the forecast with a log of the cluster's outages", of_run, text(a.observed.log), Option::in_logs},
       {"shortest", "TIME", "the shortest outage that the log would have (default: 1min)", of_run,
        duration(a.observed.shortest, 0s, 24h, "a duration such as 5min"), Option::in_logs},
@@ -314,6 +318,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"dates", "KIND", "read 03/04/2025 as day-first or month-first; also year-first, day-numbers (spreadsheets), or a unit such as seconds or days",
        of_fit | of_run | of_incident,
        choice(a.fit.columns.dates, "day-first month-first year-first day-numbers milliseconds seconds minutes hours days"), Option::in_logs},
+      {"decimal", "MARK", "the decimal mark of a log whose numbers, such as 1.250, leave it open: point or comma", of_fit | of_run | of_incident,
+       choice(a.fit.columns.decimal, "point comma"), Option::in_logs},
       {"duration-unit", "UNIT", "the unit of lengths such as 90 or 1:30 (default: the one in the name of their column)", of_fit | of_run | of_incident,
        text(
            a.fit.columns.duration_unit, [](std::string_view unit) { return seconds_of(unit).has_value(); }, "a unit such as ms, s, min, h or days"),

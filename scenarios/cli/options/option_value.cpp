@@ -162,11 +162,12 @@ OptionValue columns(IncidentColumns& out) {
 
 OptionValue request_columns(IncidentColumns& out) {
   const auto read = [of_outages = columns(out).read](const std::string& text) {
-    for (const auto& [own, other] : {std::pair{"sent=", "start"}, {"latency=", "duration"}, {"result=", "cause"}, {"client=", "element"}})
+    for (const auto& [own, other] :
+         {std::pair{"sent=", "start"}, {"latency=", "duration"}, {"end=", "end"}, {"result=", "cause"}, {"client=", "element"}})
       if (text.starts_with(own)) return of_outages(other + text.substr(text.find('=')));
     return false;
   };
-  return {.read = read, .expected = "WHAT=NAME, for example sent=begun; WHAT is sent, latency, result or client", .may_repeat = true};
+  return {.read = read, .expected = "WHAT=NAME, for example sent=begun; WHAT is sent, latency, end, result or client", .may_repeat = true};
 }
 
 OptionValue gated_metrics(GateRules& out) {

@@ -60,7 +60,8 @@ Duration length_outside(const IncidentRecord& fault, const std::vector<IncidentR
 // The step to which the log rounds its times, such as a minute. At most a day.
 Duration resolution_of(const std::vector<IncidentRecord>& faults) {
   Duration::rep step = Duration(std::chrono::days{1}).count();
-  for (const IncidentRecord& fault : faults) step = std::gcd(step, fault.start.count());
+  for (const IncidentRecord& fault : faults)
+    if (!fault.lacks_time_of_day) step = std::gcd(step, fault.start.count());
   return Duration(step);
 }
 

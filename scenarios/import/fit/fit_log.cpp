@@ -229,9 +229,9 @@ class LogFitter {
       warn(fmt::format("records of no length ({}) count as no fault. If they were short outages, give them a length",
                        std::count_if(first, records_.end(), has_no_length)),
            first->line);
-    const auto is_midnight = [](const IncidentRecord& fault) { return fault.start % std::chrono::days{1} == 0ns; };
+    const auto is_midnight = [](const IncidentRecord& fault) { return fault.lacks_time_of_day || fault.start % std::chrono::days{1} == 0ns; };
     if (!sorted_.shared.empty() && std::all_of(faults.begin(), faults.end(), is_midnight))
-      warn("the log has days without times, so faults of one day count as simultaneous", sorted_.shared.front().line);
+      warn("the log has days without times, so faults of different elements on one day count as simultaneous", sorted_.shared.front().line);
   }
 
   void warn_of_window() {

@@ -160,13 +160,13 @@ class LogObserver {
                                 std::span<const DisturbedRequest> after, double window_s) const {
     constexpr double tolerated = 0.005;
     if (log_.requests.front().has_failed && 2 * seen_.failed > seen_.requests)
-      return "Most requests fail, even the first. The result of a success must be 'ok' or 'true'.";
+      return "Most requests fail, even the first. If they succeeded, name their results with --success.";
     if (!seen_.fault_at_s || after.empty() || after.front().sent_s > seen_.sampling.quiet_s())
       return fmt::format("The log shows no fault{}: hardly any request fails or waits longer than {:.2g} s.",
                          is_dated_ ? " at that time" : "", seen_.late_s);
     if (*seen_.fault_at_s < 2 * warm_up_s)
       return "Requests fail or wait in the first 10 s of the log. Let the clients run for a minute before "
-             "the fault.";
+             "the fault. If a result such as 404 is no failure, name all successful ones with --success.";
     double lost_s = 0;
     for (const DisturbedRequest& one : before) lost_s += one.lost_s;
     if (before.size() > 1 && lost_s > tolerated * *seen_.fault_at_s)

@@ -1,4 +1,5 @@
-// Reads a log of single requests. Logs can hold secrets, so neither the result nor an error has any of its text.
+// Reads a log of single requests. Logs can hold secrets, so the result has none of its text, and errors
+// quote only times and numbers.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +26,8 @@ struct RequestLog {
 inline constexpr std::size_t request_log_most_bytes = std::size_t{250} << 20;
 inline constexpr std::size_t request_log_most_rows = 2'000'000;
 
-// Of `columns`, the start is the time of sending, the duration the latency, the element the client, and the cause the result.
+// In `columns`, the start is the time of sending, the duration the latency, the end the time of the answer,
+// the element the client, and the cause the result.
 Result<RequestLog> read_requests_log(std::string saved, const std::string& file,
                                      const IncidentColumns& columns);
 

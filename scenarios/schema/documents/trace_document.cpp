@@ -26,6 +26,8 @@ struct Table<IncidentColumns> {
             "dates",
             "How to read dates that could mean two days, such as 03/04/2025. day-numbers: as spreadsheets number days. "
             "A unit: times are numbers of this unit. Default: as the log shows."),
+        optional_field<Enum<DecimalMark>, &C::decimal>(
+            "decimal", "The decimal mark of a column whose numbers, such as 1.250, leave it open. Default: as the log shows."),
         optional_field<Text, &C::time_format>("timeFormat",
                                               "The format of times, as in '%m/%d/%Y %H:%M'. Default: ISO 8601, usual dates, or seconds."),
         optional_field<Text, &C::open_until>("openUntil", "Until when faults without an end count. Default: each fault in a table needs an end."),

@@ -8,7 +8,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/schema/logs/log_columns.hpp"
+#include "scenarios/schema/logs/log_days.hpp"
 #include "scenarios/schema/logs/log_list.hpp"
+#include "scenarios/schema/logs/log_prefixes.hpp"
 #include "scenarios/schema/logs/log_samples.hpp"
 #include "scenarios/schema/logs/log_table.hpp"
 #include "scenarios/text/accents.hpp"
@@ -125,7 +127,7 @@ std::string log_text(std::string_view saved) {
     if (!is_return || at + 1 == text.size() || text[at + 1] != '\n') text[end++] = is_return ? '\n' : text[at];
   }
   text.resize(end);
-  return text;
+  return without_line_prefixes(std::move(text));
 }
 
 bool is_log(std::string_view saved) {
@@ -145,6 +147,9 @@ Result<IncidentLog> read_log(std::string_view saved, const std::string& file, co
   if (saved.size() > csv_most_bytes) return fail(Place{file, 0, 0}, "the file has more than 64 MiB; export a shorter time, or fewer fields");
   auto log = read_any_log(log_text(saved), file, columns, style, stated);
   if (log) unify_spellings(*log);
+  if (const std::optional<int> line = log ? separate_outages_of_a_day(log->records) : std::nullopt)
+    log->warnings.push_back(
+        {Place{file, *line, 1}, "the log has days without times, so outages of one day count separately. If they overlapped, add their times"});
   if (log && log->form != LogForm::range_query && columns.gaps)
     log->warnings.push_back({Place{file, 0, 0}, fmt::format("{} changes nothing, because only a range query of Prometheus has missing samples",
                                                             proposed(style, "--gaps", "gaps", Enum<MissingSamples>::word(*columns.gaps)))});

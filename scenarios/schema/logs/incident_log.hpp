@@ -46,8 +46,8 @@ struct IncidentLog {
 
 inline constexpr std::size_t log_most_records = 2'000'000;
 
-// The text in UTF-8, with LF at the ends of its lines. The places of errors refer to it. Text that is neither UTF-8 nor UTF-16 is read as
-// Windows-1252, which Excel saves in Western Europe and America.
+// The text in UTF-8, with LF at the ends of its lines and without the prefixes of a CI log. The places of errors refer to it. Text that is neither
+// UTF-8 nor UTF-16 is read as Windows-1252, which Excel saves in Western Europe and America.
 std::string log_text(std::string_view saved);
 
 // Whether a file is a log that read_log() understands without the names of its columns. Only the header of a table is read.

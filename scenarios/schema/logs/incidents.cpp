@@ -8,6 +8,8 @@
 #include <tuple>
 
 #include "scenarios/schema/logs/log_columns.hpp"
+#include "scenarios/schema/logs/log_dates.hpp"
+#include "scenarios/schema/logs/log_numbers.hpp"
 #include "scenarios/text/accents.hpp"
 #include "scenarios/text/decode.hpp"
 #include "sim/base/characters.hpp"
@@ -99,14 +101,6 @@ bool is_open(const std::string& end) {
   return std::find(std::begin(words), std::end(words), lower) != std::end(words);
 }
 
-// Whether a mark could separate thousands, as in "1.250 min": one to three digits are before it, and exactly three behind it.
-bool may_group_thousands(std::string_view text, char mark) {
-  const std::size_t at = text.find(mark);
-  if (at == std::string_view::npos || at == 0 || at > 3 || text.substr(0, at) == "0") return false;
-  const std::size_t end = std::min(text.find_first_not_of("0123456789", at + 1), text.size());
-  return end - at == 4 && std::all_of(text.begin(), text.begin() + static_cast<std::ptrdiff_t>(at), is_digit);
-}
-
 // Whether a length is written as "1:30".
 bool has_two_parts(const std::string& length) { return std::count(length.begin(), length.end(), ':') == 1 && read_length(length + ":00"); }
 
@@ -152,6 +146,7 @@ class Times {
     if (has_offsets && clear && !ends_with_offset(columns_.open_until) && !columns_.open_until.ends_with('Z'))
       return wrong(rows.front()->line, "the log has times with an offset from UTC, so '" + setting(style_, "--open-until", "openUntil") +
                                            columns_.open_until + "' needs one too, as in 2025-12-31T00:00+01:00");
+    if (!choose_marks(rows, start, end, other_length)) return;
     for (std::size_t i = 0; i < rows.size(); ++i) {
       const CsvRecord& row = *rows[i];
       const std::string& text = row.fields[end];
@@ -185,9 +180,57 @@ class Times {
       else if (lengths[i])
         records[i].end = records[i].start + *lengths[i];
     }
+    mark_days_without_times(rows, start, lengths, records);
   }
 
  private:
+  // Decides the decimal marks of the times and of the lengths. Returns false after a question to the user.
+  bool choose_marks(const std::vector<const CsvRecord*>& rows, std::size_t start, std::size_t end, std::size_t other_length) {
+    struct Numbers {
+      MarkEvidence evidence{};
+      std::size_t column = 0;  // The column of the first number that could be read in two ways.
+    };
+    Numbers times, lengths;
+    const auto add = [](Numbers& to, const CsvRecord& row, std::size_t column) {
+      if (to.evidence.open == 0) to.column = column;
+      to.evidence.add(row.fields[column], row.line);
+    };
+    const bool has_lengths = is_length_column(end);
+    for (const CsvRecord* row : rows) {
+      const std::string& text = row->fields[end];
+      const bool is_length = has_lengths || (is_length_as_end(text, start, end) && !read_date(text));
+      if (is_length) add(lengths, *row, end);
+      if (other_length < table_.names.size() && is_open(text)) add(lengths, *row, other_length);
+      if (!columns_.time_format.empty()) continue;
+      if (is_bare_number(row->fields[start])) add(times, *row, start);
+      if (!is_length && is_bare_number(text)) add(times, *row, end);
+    }
+    const auto choose = [&](const Numbers& own, const Numbers& other, DecimalMark& out) {
+      // Tables with commas between their columns have decimal points. A quoted "1,250" in them may come from any country.
+      const bool is_usual = table_.separator == ',' && own.evidence.as_fraction() == DecimalMark::point;
+      const auto mark = decimal_mark_of(own.evidence, {columns_.decimal, other.evidence.shown(), is_usual ? std::optional(DecimalMark::point) : std::nullopt});
+      if (!mark) wrong(own.evidence.first_open_line, "'" + table_.names[own.column] + "' " + mark_question(own.evidence, style_));
+      out = mark.value_or(DecimalMark::point);
+      return mark.has_value();
+    };
+    return choose(times, lengths, time_mark_) && choose(lengths, times, length_mark_);
+  }
+
+  // Spreadsheets and databases write a day without a time as 00:00, so a log in which everything begins at midnight has no times either.
+  void mark_days_without_times(const std::vector<const CsvRecord*>& rows, std::size_t start, const std::vector<std::optional<Duration>>& lengths,
+                               std::vector<IncidentRecord>& records) const {
+    constexpr std::size_t fewest_midnights = 3;
+    const auto is_midnight = [](const IncidentRecord& record) { return record.start % std::chrono::days{1} == Duration{0}; };
+    const bool are_all_midnight = records.size() >= fewest_midnights && std::all_of(records.begin(), records.end(), is_midnight);
+    const bool counts_days = columns_.dates == Dates::days || columns_.dates == Dates::day_numbers || columns_.dates == Dates::year_first;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      const std::string& text = rows[i]->fields[start];
+      if (!lengths[i] || !is_midnight(records[i])) continue;
+      const bool is_date = !columns_.time_format.empty() || read_date(text);
+      records[i].lacks_time_of_day = is_date ? are_all_midnight || text.find(':') == std::string::npos : counts_days;
+    }
+  }
+
   bool is_length_column(std::size_t column) const { return !columns_.duration.empty() || find_column(table_.names, columns_.end) != column; }
 
   void wrong(int line, std::string what) {
@@ -200,6 +243,9 @@ class Times {
       return wrong(row.line, "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "': hours and minutes, or minutes and seconds? Use " +
                                  proposed(style_, "--duration-unit", "durationUnit", "h") + " or " +
                                  proposed(style_, "--duration-unit", "durationUnit", "min"));
+    if (text.ends_with('M') && read_length(text + "in"))
+      return wrong(row.line,
+                   "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "', and M could mean minutes or months. Write 'min' or 'months'");
     const bool lacks_unit = is_bare_number(text) && columns_.duration_unit.empty() && unit_in_name(table_.names[column]).empty();
     wrong(row.line, "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "'; expected a length with its unit, such as '4h 30m' or '4:30:00'" +
                         (lacks_unit ? ". Give the unit, as in " + proposed(style_, "--duration-unit", "durationUnit", "min") : ""));
@@ -212,8 +258,8 @@ class Times {
   }
 
   // A number without a unit has the one that the user gives, or the one in the name of its column, as in "Duration (min)".
-  std::optional<Duration> length_of(const std::string& text, const std::string& column) const {
-    if (table_.separator != ',' && may_group_thousands(text, '.')) return std::nullopt;
+  std::optional<Duration> length_of(const std::string& cell, const std::string& column) const {
+    const std::string text = with_decimal_point(cell, length_mark_);
     if (has_two_parts(text)) {
       const std::optional<double> unit_s = seconds_of(columns_.duration_unit.empty() ? clock_unit_in_name(column) : columns_.duration_unit);
       const Duration as_hours = read_length(text + ":00").value_or(Duration{0});
@@ -227,7 +273,7 @@ class Times {
 
   void convert(const std::vector<LogTime>& times, const std::vector<Duration*>& out) {
     if (columns_.time_format.empty()) {
-      const auto read = read_times(times, table_.file, columns_.dates, table_.separator, setting(style_, "--dates", "dates"));
+      const auto read = read_times(times, table_.file, columns_.dates, time_mark_, setting(style_, "--dates", "dates"));
       if (!read) {
         for (const Error& error : read.error()) wrong(error.place.line, error.what);
         return;
@@ -245,6 +291,7 @@ class Times {
   const IncidentColumns& columns_;
   SettingStyle style_;
   Errors& errors_;
+  DecimalMark time_mark_ = DecimalMark::point, length_mark_ = DecimalMark::point;
 };
 
 }  // namespace

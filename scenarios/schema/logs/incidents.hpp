@@ -37,6 +37,8 @@ struct IncidentColumns {
   std::string open_until;       // The end of outages that were still open when the log was written. Empty: such outages are an error.
   std::string duration_unit{};  // The unit of lengths that are bare numbers, such as "min". Empty: the name of the column gives it.
   std::optional<MissingSamples> gaps{};
+  std::optional<DecimalMark> decimal{};  // The decimal mark of columns whose cells leave it open.
+  std::vector<std::string> successes{};  // The results of successful requests in a log of requests. Empty: the usual ones.
 };
 
 // How errors name a setting of IncidentColumns: as an option of the command line, or as a key of a scenario.
@@ -48,7 +50,8 @@ struct IncidentRecord {
   std::string element;
   std::string cause;  // Empty if unknown.
   int line = 0;
-  bool is_open = false;  // The log has no end for it, and `end` is open_until.
+  bool is_open = false;            // The log has no end for it, and `end` is open_until.
+  bool lacks_time_of_day = false;  // The log gives only its day and its length.
 };
 
 // Reads a table, a list of incidents in JSON or a range query of Prometheus. Returns the records that match `where`, in the order of the file. Errors

@@ -106,8 +106,14 @@ std::vector<std::string> usual_names(ColumnRole role) {
     case ColumnRole::start_clock: return {"start_time", "startzeit", "time", "uhrzeit"};
     case ColumnRole::end_day: return {"end_date", "enddatum"};
     case ColumnRole::end_clock: return {"end_time", "endzeit"};
-    case ColumnRole::sent: return {"sent", "sent_at", "start", "start_time", "started_at", "started", "timestamp", "date_time", "time", "zeit"};
+    case ColumnRole::sent:
+      return {"sent", "sent_at", "start", "start_time", "started_at", "started", "timestamp", "date_time",
+              "time", "zeit",    "begin", "ts",         "date",       "datum",   "uhrzeit"};
     case ColumnRole::latency: return {"elapsed", "latency", "response_time", "duration", "took", "dauer", "latenz"};
+    case ColumnRole::answered:
+      return {"end",          "end_time",  "ended_at",    "ended",    "finished_at", "finished", "finish",
+              "completed_at", "completed", "received_at", "received", "stop",        "ende"};
+    case ColumnRole::status_code: return {"status_code", "response_code", "http_status", "http_code", "grpc_status", "grpc_code", "code"};
     case ColumnRole::result: return {"result", "success", "outcome", "ok", "status", "ergebnis"};
     case ColumnRole::error: return {"error", "exception", "fehler"};
     case ColumnRole::client: return {"client", "client_id", "thread_name", "thread", "worker"};

@@ -28,8 +28,10 @@ enum class ColumnRole : std::uint8_t {
   // Of a log of requests.
   sent,
   latency,
+  answered,  // It stands in for a missing latency.
   result,
-  error,  // It is empty after a success.
+  error,        // It is empty after a success.
+  status_code,  // It stands in for a missing result.
   client,
 };
 

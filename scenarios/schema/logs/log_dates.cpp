@@ -56,13 +56,14 @@ int value_of(std::string_view digits) {
   return value;
 }
 
-// Blanks of one byte, and letters in lower case.
+// Single blanks of one byte, and letters in lower case.
 std::string simplified(std::string_view text) {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const bool narrow = text.substr(i).starts_with("\xe2\x80\xaf"), no_break = text.substr(i).starts_with("\xc2\xa0");
     if (narrow || no_break) i += narrow ? 2 : 1;
     const char c = narrow || no_break || text[i] == '\t' ? ' ' : text[i];
+    if (c == ' ' && out.ends_with(' ')) continue;
     out += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
   }
   return out;
@@ -78,11 +79,21 @@ int month_named(std::string_view word) {
   return 0;
 }
 
+// The nanoseconds of ".5" or ",5", and 0 if no decimals follow. Empty for more than nine digits.
+std::optional<Duration> take_fraction_of_second(Cursor& cursor) {
+  if (!cursor.take_any(".,")) return Duration{0};
+  const std::string_view decimals = cursor.digits();
+  if (decimals.empty() || decimals.size() > 9) return std::nullopt;
+  std::int64_t ns = value_of(decimals);
+  for (std::size_t i = decimals.size(); i < 9; ++i) ns *= 10;
+  return Duration{ns};
+}
+
 bool take_time_of_day(Cursor& cursor, WrittenDate& date) {
   const std::string_view hour = cursor.digits();
   if (hour.empty() || hour.size() > 2) return false;
   int h = value_of(hour), m = 0, s = 0;
-  std::int64_t ns = 0;
+  std::optional<Duration> fraction = Duration{0};
   const char colon = cursor.next();
   if (cursor.take_any(":.")) {
     const std::string_view minute = cursor.digits();
@@ -92,12 +103,7 @@ bool take_time_of_day(Cursor& cursor, WrittenDate& date) {
       const std::string_view second = cursor.digits();
       if (second.size() != 2) return false;
       s = value_of(second);
-      if (cursor.take_any(".,")) {
-        const std::string_view decimals = cursor.digits();
-        if (decimals.empty() || decimals.size() > 9) return false;
-        ns = value_of(decimals);
-        for (std::size_t i = decimals.size(); i < 9; ++i) ns *= 10;
-      }
+      fraction = take_fraction_of_second(cursor);
     }
   }
   cursor.skip_blanks();
@@ -109,8 +115,8 @@ bool take_time_of_day(Cursor& cursor, WrittenDate& date) {
     cursor.take('.');
     h = h % 12 + (afternoon ? 12 : 0);
   }
-  if (h > 23 || m > 59 || s > 59 || (colon != ':' && colon != '.' && !is_half_day)) return false;
-  date.time_of_day = calendar::hours{h} + calendar::minutes{m} + calendar::seconds{s} + Duration{ns};
+  if (!fraction || h > 23 || m > 59 || s > 59 || (colon != ':' && colon != '.' && !is_half_day)) return false;
+  date.time_of_day = calendar::hours{h} + calendar::minutes{m} + calendar::seconds{s} + *fraction;
   return true;
 }
 
@@ -199,15 +205,12 @@ std::optional<Duration> read_length(std::string_view text) {
     }
     simple = spaced.substr(0, spaced.find_last_not_of(' ') + 1);
   }
-  if (const std::size_t comma = simple.find(','); comma != std::string::npos && comma + 1 < simple.size() && is_digit(simple[comma + 1])) {
-    const std::size_t end = std::min(simple.find_first_not_of("0123456789", comma + 1), simple.size());
-    if (end - comma == 4 && simple[0] != '0') return std::nullopt;  // "1,250 min" could be 1,250 or 1.25.
-    simple[comma] = '.';
-  }
   if (simple.find(':') == std::string::npos) {
-    // Monitors write "2 hrs, 5 mins".
-    for (const auto& [written, usual] : {std::pair<std::string_view, std::string_view>(", ", " "), {"hrs", "h"}, {"hr", "h"}})
+    // Monitors write "2 hrs, 5 mins". Unicode has two signs for micro.
+    for (const auto& [written, usual] :
+         {std::pair<std::string_view, std::string_view>(", ", " "), {"hrs", "h"}, {"hr", "h"}, {"secs", "s"}, {"msec", "ms"}, {"\xce\xbc", "u"}})
       for (std::size_t at = simple.find(written); at != std::string::npos; at = simple.find(written, at)) simple.replace(at, written.size(), usual);
+    if (text.ends_with('m') && simple.ends_with('m')) simple += "in";  // Only a capital M can be a month, as in Zabbix.
     const auto length = read_seconds(simple);
     return length && *length >= 0 && *length <= seconds(100 * year) ? std::optional(from_seconds(*length)) : std::nullopt;
   }
@@ -228,10 +231,11 @@ std::optional<Duration> read_length(std::string_view text) {
   const std::string_view minutes = cursor.digits();
   const bool has_seconds = cursor.take(':');
   const std::string_view rest = cursor.digits();
-  if (!has_minutes || !has_seconds || !cursor.done() || hours.empty() || hours.size() > 5 || minutes.size() != 2 || rest.size() != 2)
+  const std::optional<Duration> fraction = take_fraction_of_second(cursor);
+  if (!fraction || !has_minutes || !has_seconds || !cursor.done() || hours.empty() || hours.size() > 5 || minutes.size() != 2 || rest.size() != 2)
     return std::nullopt;
   if (value_of(minutes) > 59 || value_of(rest) > 59) return std::nullopt;
-  return calendar::days{days} + calendar::hours{value_of(hours)} + calendar::minutes{value_of(minutes)} + calendar::seconds{value_of(rest)};
+  return calendar::days{days} + calendar::hours{value_of(hours)} + calendar::minutes{value_of(minutes)} + calendar::seconds{value_of(rest)} + *fraction;
 }
 
 }  // namespace nines::scenarios

@@ -27,4 +27,8 @@ struct WrittenDate {
 // Empty if the text is no date, with or without a time of day. A day of the week before it is ignored.
 std::optional<WrittenDate> read_date(std::string_view text);
 
+// Spreadsheets number days from 1899-12-30.
+inline constexpr double day_number_of_1970 = 25569, day_number_of_2100 = 73050;
+constexpr bool is_day_number(double number) { return number >= day_number_of_1970 && number < day_number_of_2100; }
+
 }  // namespace nines::scenarios

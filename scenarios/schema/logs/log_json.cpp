@@ -33,6 +33,12 @@ class JsonInput : public std::streambuf {
   }
   int column() const { return static_cast<int>(counted_ - line_start_) + 1; }  // Valid after line().
 
+  // Whether the parser stopped at a line break, or behind a line that ends within a number.
+  bool may_be_wrapped() {
+    const bool follows_digit = line() > 1 && line_start_ > 1 && text_[line_start_ - 2] >= '0' && text_[line_start_ - 2] <= '9';
+    return follows_digit || (text_[counted_] == '\n' && has_more());
+  }
+
  private:
   std::size_t position() const { return static_cast<std::size_t>(gptr() - eback()); }
 
@@ -65,7 +71,8 @@ class JsonBuilder {
     // The library's message begins with a position that counts from the present value, and it may quote much of the file.
     std::string_view message = error.what();
     if (const std::size_t dash = message.find(" - "); dash != std::string_view::npos) message.remove_prefix(dash + 3);
-    return refuse(fmt::format("not valid JSON: {}", message.substr(0, std::min<std::size_t>(message.find("; last read"), 120))));
+    return refuse(fmt::format("not valid JSON: {}{}", message.substr(0, std::min<std::size_t>(message.find("; last read"), 120)),
+                              input_.may_be_wrapped() ? "; if a long line was wrapped, join its parts" : ""));
   }
 
   std::vector<JsonValue> take_roots() { return std::move(root_.members); }

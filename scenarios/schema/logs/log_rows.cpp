@@ -20,11 +20,6 @@ bool cell_says(const std::string& cell, std::initializer_list<std::string_view> 
   return std::find(words.begin(), words.end(), hyphenated(cell)) != words.end();
 }
 
-// The time since midnight, if the cell has a time of day and nothing else.
-std::optional<Duration> clock_time(const std::string& cell) {
-  return cell.find(':') == std::string::npos ? std::nullopt : read_clear_time("1970-01-01 " + cell);
-}
-
 enum class TimePart : std::uint8_t { other, day, clock };
 
 // What the first cell of a column that is not empty holds.
@@ -33,28 +28,15 @@ TimePart time_part_in(const CsvTable& table, std::size_t column) {
   const auto row = std::find_if(table.records.begin(), table.records.end(), [&](const CsvRecord& each) { return !each.fields[column].empty(); });
   if (row == table.records.end()) return TimePart::other;
   const std::string& cell = row->fields[column];
-  if (clock_time(cell)) return TimePart::clock;
+  if (read_time_of_day(cell)) return TimePart::clock;
   return read_date(cell + " 0:00") ? TimePart::day : TimePart::other;
 }
 
-// The column with the missing part of the times in `column`.
-std::optional<std::size_t> other_time_part(const CsvTable& table, std::size_t column, ColumnRole day, ColumnRole clock) {
-  const TimePart part = time_part_in(table, column);
-  if (part == TimePart::other) return std::nullopt;
-  for (const std::string& name : usual_columns(table.names, part == TimePart::clock ? day : clock)) {
-    const std::size_t other = find_column(table.names, name);
-    if (time_part_in(table, other) == (part == TimePart::clock ? TimePart::day : TimePart::clock)) return other;
-  }
-  return std::nullopt;
-}
-
-// A row that lacks one of the parts stays as it is.
-void join_time_parts(CsvTable& table, std::size_t column, std::size_t other) {
-  const bool has_clock = time_part_in(table, column) == TimePart::clock;
+// Writes both parts into `column`. A row that lacks one of them stays as it is.
+void join_time_parts(CsvTable& table, std::size_t column, const DayAndClock& parts) {
   for (CsvRecord& row : table.records) {
-    std::string& cell = row.fields[column];
-    if (cell.empty() || row.fields[other].empty()) continue;
-    cell = has_clock ? fmt::format("{} {}", row.fields[other], cell) : fmt::format("{} {}", cell, row.fields[other]);
+    const std::string &day = row.fields[parts.day], &clock = row.fields[parts.clock];
+    if (!day.empty() && !clock.empty()) row.fields[column] = fmt::format("{} {}", day, clock);
   }
 }
 
@@ -62,24 +44,34 @@ Errors row_warning(const CsvTable& table, int line, std::string what) { return {
 
 }  // namespace
 
+std::optional<DayAndClock> day_and_clock_columns(const CsvTable& table, std::size_t column, ColumnRole day, ColumnRole clock) {
+  const TimePart part = time_part_in(table, column);
+  if (part == TimePart::other) return std::nullopt;
+  for (const std::string& name : usual_columns(table.names, part == TimePart::clock ? day : clock)) {
+    const std::size_t other = find_column(table.names, name);
+    const DayAndClock parts = part == TimePart::clock ? DayAndClock{other, column} : DayAndClock{column, other};
+    if (time_part_in(table, parts.day) == TimePart::day && time_part_in(table, parts.clock) == TimePart::clock) return parts;
+  }
+  return std::nullopt;
+}
+
 std::string join_days_and_times(CsvTable& table, const IncidentColumns& columns) {
   const std::size_t start = find_column(table.names, columns.start);
   const std::size_t end = columns.duration.empty() ? find_column(table.names, columns.end) : table.names.size();
-  const auto of_start = other_time_part(table, start, ColumnRole::start_day, ColumnRole::start_clock);
-  const auto of_end = other_time_part(table, end, ColumnRole::end_day, ColumnRole::end_clock);
+  const auto of_start = day_and_clock_columns(table, start, ColumnRole::start_day, ColumnRole::start_clock);
+  const auto of_end = day_and_clock_columns(table, end, ColumnRole::end_day, ColumnRole::end_clock);
   if (!of_start || (!of_end && time_part_in(table, end) == TimePart::day)) return "";
   if (of_end) {
     join_time_parts(table, end, *of_end);
   } else if (time_part_in(table, end) == TimePart::clock) {
-    const std::size_t clock = time_part_in(table, start) == TimePart::clock ? start : *of_start;
     constexpr Duration day = std::chrono::days{1};
     for (CsvRecord& row : table.records) {
-      const auto from = clock_time(row.fields[clock]), to = clock_time(row.fields[end]);
+      const auto from = read_time_of_day(row.fields[of_start->clock]), to = read_time_of_day(row.fields[end]);
       if (from && to) row.fields[end] = fmt::format("{}s", seconds((*to - *from + 2 * day) % day));
     }
   }
   join_time_parts(table, start, *of_start);
-  return table.names[*of_start];
+  return table.names[start == of_start->day ? of_start->clock : of_start->day];
 }
 
 Errors leave_out_uptime(CsvTable& table, std::size_t state) {

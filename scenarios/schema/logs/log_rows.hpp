@@ -2,11 +2,20 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 
 #include "scenarios/schema/logs/incidents.hpp"
+#include "scenarios/schema/logs/log_columns.hpp"
 
 namespace nines::scenarios {
+
+// The two columns of a time whose day and time of day are separate.
+struct DayAndClock {
+  std::size_t day = 0, clock = 0;
+};
+// If `column` has only one part of its times, finds the other among the columns with the usual names of these roles.
+std::optional<DayAndClock> day_and_clock_columns(const CsvTable& table, std::size_t column, ColumnRole day, ColumnRole clock);
 
 // Joins a day and a time of day that stand in separate columns. An end without a day that is earlier than its start lies on the next day. Returns
 // the name of the column that completed the start, or nothing if the table has no such column.

@@ -14,6 +14,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/schema/logs/log_cells.hpp"
 #include "scenarios/schema/logs/log_columns.hpp"
+#include "scenarios/schema/logs/log_numbers.hpp"
 #include "scenarios/schema/logs/log_rows.hpp"
 #include "scenarios/text/accents.hpp"
 #include "scenarios/text/quantity.hpp"
@@ -77,6 +78,7 @@ class LogTableReader {
     if (auto added = add_records(*records); !added) return fail(std::move(added.error()));
     warn_of_mixed_incidents();
     warn_of_other_lengths(*records);
+    warn_of_assumed_point();
     if (!chosen_.empty()) log_.reading = fmt::format("The columns are {}.", fmt::join(chosen_, ", "));
     return std::move(log_);
   }
@@ -276,7 +278,7 @@ class LogTableReader {
       for (const std::string& name : cell.names) {
         const auto is_wanted = [&](const std::string& value) { return wanted->second.contains(with_joined_accents(value)); };
         if (wanted != allowed_.end() && !is_wanted(name) && !is_wanted(record.element)) continue;
-        log_.records.push_back({record.start, record.end, name, record.cause, record.line, record.is_open});
+        log_.records.emplace_back(record).element = name;
         if (seen.insert(name).second) log_.elements.push_back(name);
       }
       if (log_.records.size() > log_most_records)
@@ -347,6 +349,22 @@ class LogTableReader {
     warn(0, fmt::format("the records last {} from start to end, but '{}' adds up to {}. To count that, use {}", analysis::human_time(from_ends, 3),
                         name, analysis::human_time(from_lengths, 3),
                         style_ == SettingStyle::option ? "'--column duration=" + name + '\'' : proposed(style_, "", "duration", name)));
+  }
+
+  // Between commas, 1.250 is read as a fraction even if no cell shows that. A spreadsheet with decimal commas would mean thousands.
+  void warn_of_assumed_point() {
+    if (is_json() || columns_.decimal) return;
+    const std::size_t length = column_of(!columns_.duration.empty() ? columns_.duration : has(columns_.end) ? columns_.end : "duration");
+    const std::size_t start = column_of(columns_.start);
+    MarkEvidence numbers;
+    for (const CsvRecord& row : table_.records) {
+      if (is_bare_number(row.fields[start])) numbers.add(row.fields[start], row.line);
+      numbers.add(row.fields[length], row.line);
+    }
+    if (numbers.open == 0 || numbers.shows_point || numbers.shows_comma) return;
+    warn(numbers.first_open_line,
+         fmt::format("the point in {} is read as a decimal point. Confirm that with {}, or use {} if it marks thousands", numbers.first_open,
+                     proposed(style_, "--decimal", "decimal", "point"), proposed(style_, "--decimal", "decimal", "comma")));
   }
 
   CsvTable table_;

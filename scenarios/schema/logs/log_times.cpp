@@ -4,11 +4,13 @@
 #include <array>
 #include <chrono>
 #include <cmath>
+#include <functional>
 #include <utility>
 
 #include "scenarios/schema/logs/incidents.hpp"
 #include "scenarios/schema/logs/log_columns.hpp"
 #include "scenarios/schema/logs/log_dates.hpp"
+#include "scenarios/schema/logs/log_numbers.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -37,29 +39,17 @@ std::optional<Duration> time_of(const WrittenDate& date, const Order& order) {
   return calendar::sys_days{on}.time_since_epoch() + date.time_of_day - date.offset.value_or(Duration{0});
 }
 
-// A number with a decimal point or comma. Empty if its separator could also group thousands, as in "45,296".
-std::optional<std::string> decimal(std::string_view text, char separator) {
-  const std::size_t mark = text.find_first_of(".,");
-  std::string out(text);
-  if (mark == std::string_view::npos) return out;
-  const bool is_usual = text[mark] == '.' && separator == ',';  // Logs with commas between their columns have decimal points.
-  const bool may_group = mark <= 3 && text.size() - mark == 4 && text.substr(0, mark) != "0";
-  if (!is_usual && may_group) return std::nullopt;
-  out[mark] = '.';
-  return out;
+// A number with a decimal point and without thousands separators. Empty if the cell has anything else.
+std::optional<std::string> plain_number(std::string_view cell, DecimalMark mark) {
+  std::string text = with_decimal_point(cell, mark);
+  const bool is_number = is_bare_number(text) && is_digit(text.front()) && std::count_if(text.begin(), text.end(), std::not_fn(is_digit)) < 2;
+  return is_number ? std::optional(std::move(text)) : std::nullopt;
 }
-
-bool is_number(std::string_view text) {
-  return !text.empty() && is_digit(text.front()) && text.find_first_not_of("0123456789.,") == std::string_view::npos &&
-         std::count_if(text.begin(), text.end(), [](char c) { return !is_digit(c); }) < 2;
-}
-
-constexpr double first_day = 25569, last_day = 73050;  // 1970 and 2100 as spreadsheets number days, from 1899-12-30.
 
 std::optional<Duration> time_of_day_number(const std::string& number) {
   const auto days = read_number(number);
   if (!days || *days < 1 || *days > 120'000) return std::nullopt;
-  return calendar::seconds{std::llround((*days - first_day) * 86400)};  // Spreadsheets write times of day with few digits.
+  return calendar::seconds{std::llround((*days - day_number_of_1970) * 86400)};  // Spreadsheets write times of day with few digits.
 }
 
 // A date without separators: 20251231.
@@ -81,8 +71,8 @@ std::string day_text(Duration time) {
 
 class LogTimeReader {
  public:
-  LogTimeReader(const std::vector<LogTime>& times, const std::string& file, std::optional<Dates> dates, char separator, const std::string& key)
-      : times_(times), file_(file), dates_(dates), separator_(separator), key_(key) {}
+  LogTimeReader(const std::vector<LogTime>& times, const std::string& file, std::optional<Dates> dates, DecimalMark mark, const std::string& key)
+      : times_(times), file_(file), dates_(dates), mark_(mark), key_(key) {}
 
   Result<std::vector<Duration>> read() {
     const bool may_have_numbers = !dates_ || dates_ == Dates::year_first;  // 20251231 begins with its year.
@@ -99,7 +89,7 @@ class LogTimeReader {
   // Whether the first time that can be read is a number.
   bool begins_with_number() const {
     for (const LogTime& time : times_) {
-      if (is_number(time.text)) return true;
+      if (plain_number(time.text, mark_)) return true;
       if (read_date(time.text)) return false;
     }
     return false;
@@ -115,21 +105,18 @@ class LogTimeReader {
     bool all_days = true, all_compact = true, all_years = true;
     std::vector<std::string> numbers;
     for (const LogTime& time : times_) {
-      const auto number = is_number(time.text) ? decimal(time.text, separator_) : std::nullopt;
+      const auto number = plain_number(time.text, mark_);
       numbers.push_back(number.value_or(""));
       if (!number) {
-        if (is_number(time.text))
-          error(time, shown_time(time) + "; does this separator mark decimals or thousands? Write the number without thousands separators");
-        else
-          error(time, shown_time(time) + "; expected " +
-                          (dates_ == Dates::day_numbers ? "the number of a day, such as 45296.5"
-                           : dates_ >= Dates::seconds   ? Enum<Dates>::word(*dates_)
-                           : dates_                     ? "a number, as before"
-                                                        : "seconds, as before"));
+        error(time, shown_time(time) + "; expected " +
+                        (dates_ == Dates::day_numbers ? "the number of a day, such as 45296.5"
+                         : dates_ >= Dates::seconds   ? Enum<Dates>::word(*dates_)
+                         : dates_                     ? "a number, as before"
+                                                      : "seconds, as before"));
         continue;
       }
       const double value = read_number(*number).value_or(0);
-      all_days = all_days && value >= first_day && value < last_day;
+      all_days = all_days && is_day_number(value);
       all_compact = all_compact && compact_date(*number);
       all_years = all_years && number->size() == 4 && value >= 1970 && value < 2100;
     }
@@ -255,7 +242,7 @@ class LogTimeReader {
   const std::vector<LogTime>& times_;
   const std::string& file_;
   std::optional<Dates> dates_;
-  char separator_;
+  DecimalMark mark_;
   const std::string& key_;
   Errors errors_;
   std::vector<Duration> out_;
@@ -263,10 +250,14 @@ class LogTimeReader {
 
 }  // namespace
 
-Result<std::vector<Duration>> read_times(const std::vector<LogTime>& times, const std::string& file, std::optional<Dates> dates, char separator,
+Result<std::vector<Duration>> read_times(const std::vector<LogTime>& times, const std::string& file, std::optional<Dates> dates, DecimalMark mark,
                                          const std::string& dates_key) {
   if (times.empty()) return std::vector<Duration>{};
-  return LogTimeReader(times, file, dates, separator, dates_key).read();
+  return LogTimeReader(times, file, dates, mark, dates_key).read();
+}
+
+std::optional<Duration> read_time_of_day(std::string_view text) {
+  return text.find(':') == std::string_view::npos ? std::nullopt : read_clear_time("1970-01-01 " + std::string(text));
 }
 
 std::optional<Duration> read_clear_time(std::string_view text) {

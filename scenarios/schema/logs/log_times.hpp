@@ -31,6 +31,14 @@ struct Words<Dates> {
                                                             {"days", days}};
 };
 
+// The character before the decimals of a log's numbers. The other one groups thousands.
+enum class DecimalMark : std::uint8_t { point, comma };
+template <>
+struct Words<DecimalMark> {
+  using enum DecimalMark;
+  static constexpr std::pair<const char*, DecimalMark> words[] = {{"point", point}, {"comma", comma}};
+};
+
 struct LogTime {
   std::string text;
   std::string column;  // Names the time in errors.
@@ -38,15 +46,19 @@ struct LogTime {
 };
 
 // Reads all times of a log together, because one date may show how the others are written: in a log with 12/31/2025, 03/04/2025 is in March. Returns
-// them as time since 1970, or in the log's own seconds. A time without an offset is taken as it is. `separator` is the one of the log's columns.
+// them as time since 1970, or in the log's own seconds. A time without an offset is taken as it is. `mark` applies to times that are numbers.
 // Without `dates`, it fails if the times could mean something else. The error then names the setting: `dates_key` is "--dates " or "dates: ".
-Result<std::vector<Duration>> read_times(const std::vector<LogTime>& times, const std::string& file, std::optional<Dates> dates, char separator,
+Result<std::vector<Duration>> read_times(const std::vector<LogTime>& times, const std::string& file, std::optional<Dates> dates, DecimalMark mark,
                                          const std::string& dates_key);
 
 // Reads a single time that needs no other time to be understood, because it begins with its year: "2025-12-31 14:30".
 std::optional<Duration> read_clear_time(std::string_view text);
 
-// Reads a length such as "4h 30m", "1 day 2:30:00", "4:30:00" or "PT4H30M". Empty if the text could mean something else, such as "4:30".
+// Reads a time of day without a date, such as "14:30:05.120" or "2:30 PM", as the time since midnight.
+std::optional<Duration> read_time_of_day(std::string_view text);
+
+// Reads a length such as "38m", "4h 30m", "1 day 2:30:00", "4:30:00" or "PT4H30M". Its numbers have decimal points and no thousands separators.
+// Empty if the text could mean something else, such as "4:30" or "1M".
 std::optional<Duration> read_length(std::string_view text);
 
 }  // namespace nines::scenarios

@@ -161,6 +161,11 @@ void warn_of_replay(const IncidentLog& log, const Trace& trace, Scenario& scenar
         fmt::format("each replication replays only the first {} of the trace, and misses {} of its {} faults. Use 'rotate: true', or raise "
                     "simulation.years",
                     analysis::human_time(replayed_s, 3), late, trace.faults.size()));
+  std::set<Duration> days;
+  const auto shares_day = [&](const IncidentRecord& record) { return record.lacks_time_of_day && !days.insert(record.start).second; };
+  if (std::ranges::any_of(log.records, shares_day))
+    warn(
+        "the log has days without times, so faults of different elements on one day are replayed together. If they did not overlap, add their times");
   if (const std::size_t instant = count([](const Trace::Fault& fault) { return fault.end == fault.begin; }); instant > 0)
     warn(fmt::format("records of no length ({}) are replayed as faults that end at once. If nothing failed then, remove them from the log", instant));
 }

@@ -177,7 +177,8 @@ TEST(LogTimes, ATitleEmptyRowsAndOtherLettersChangeNothing) {
 TEST(LogTimes, ALengthMayReplaceTheEnd) {
   const std::string head = "start,duration,element\n";
   const std::vector<Outage> one{{0, 16'200, "a", ""}};
-  for (const char* length : {"4h 30m", "4.5h", "\"4,5 h\"", "4:30:00", "4 hours 30 minutes", "270min", "PT4H30M", "4h30m0s", "\"4 hrs, 30 mins\""})
+  for (const char* length :
+       {"4h 30m", "4.5h", "\"4,5 h\"", "4:30:00", "4 hours 30 minutes", "270min", "270m", "PT4H30M", "4h30m0s", "\"4 hrs, 30 mins\""})
     EXPECT_EQ(outcome(head + "2024-01-05 10:00," + length + ",a\n", one), "OK") << length;
   EXPECT_EQ(outcome(head + "2024-01-05 10:00,1d 2h,a\n", {{0, 93'600, "a", ""}}), "OK");
   EXPECT_EQ(outcome("start;Duration (min);element\n05.01.2024 10:00;270;a\n", one, with_duration("Duration (min)")), "OK");
@@ -186,7 +187,8 @@ TEST(LogTimes, ALengthMayReplaceTheEnd) {
   EXPECT_NE(outcome("start;end;element\n05.01.2024 10:00;14:30:00;a\n", one), "OK") << "a time of day is no length";
   EXPECT_EQ(outcome("start;end;element\n05.01.2024 10:00;4h 30m;a\n", one), "OK");
   EXPECT_NE(outcome(head + "2024-01-05 10:00,4:30,a\n", one).find("hours and minutes, or minutes and seconds?"), std::string::npos);
-  for (const char* unclear : {"\"1,250 min\"", "270", "30m", "4h 5h", "half an hour"})
+  EXPECT_NE(outcome(head + "2024-01-05 10:00,\"1,250 min\",a\n", one).find("decimals or thousands?"), std::string::npos);
+  for (const char* unclear : {"270", "4h 5h", "half an hour"})
     EXPECT_NE(outcome(head + "2024-01-05 10:00," + unclear + ",a\n", one).find("expected a length with its unit"), std::string::npos) << unclear;
 }
 

@@ -63,6 +63,9 @@ class Observed(unittest.TestCase):
             "one for each client": "".join(plain([row for row in rows if row[3] == c]) for c in range(12)),
             "jmeter": table("timeStamp,elapsed,threadName,success,URL,Latency",
                             lambda s, t, ok, c: f"{1798831622000 + s * 1000:.0f},{t * 1000:.0f},Group 1-{c},{str(ok).lower()},{SECRET},0"),
+            "semicolons": table("time;latency_ms;status;client",
+                                lambda s, t, ok, c: f"{(midnight + datetime.timedelta(seconds=s)):%H:%M:%S.%f};{t * 1000:.3f};{0 if ok else 14};{c}"),
+            "compose": "".join(f"load-1  | {line}\n" for line in clean.splitlines()),
             "dates": table("Time,Duration (ms),Error,Worker",
                            lambda s, t, ok, c: f'{midnight + datetime.timedelta(seconds=s)},"{t * 1000:,.0f}",{"" if ok else "late"},{c}')}
         expected = self.nines(f"{NATS} -o out.html -o out.json -o out.md --full", 0, clean)
@@ -70,6 +73,8 @@ class Observed(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(self.nines(f"{NATS} -o out.html --full", 0, log), expected)
         self.nines(f"{NATS} --column sent=a --column latency=b --column result=c --duration-unit s", 0, clean.replace(HEADER, "a,b,c,d"))
+        self.assertIn("--success", self.nines(NATS, 7, clean.replace(",ok,", ",stored,")))
+        self.nines(f"{NATS} --success stored", 0, clean.replace(",ok,", ",stored,"))
 
     def test_clients_that_wait_are_judged_by_their_recovery(self):
         self.assertIn("Not judged the lost time", self.nines(NATS, 0, plain(requests((60, 87), waits=True))))
@@ -131,6 +136,8 @@ class Observed(unittest.TestCase):
         answer = self.nines(run, 7, log)
         self.assertRegex(answer, r"30 min in 1 outage; 1\d min were expected; one quarter in \d+ is as bad")
         self.nines(answer.split("Update the rates: nines ")[1], 0)
+        self.assertIn("50 min in 2 outages", self.nines(run, 7, "Date,Downtime\n2026-11-03,38m\n2026-11-03,12m\n"))
+        self.assertIn("count as no outage", self.nines(run, 7, "start,end\n2026-11-03,2026-11-03\n"))
         self.assertIn("No outage", self.nines(run, 7, "start,duration\n"))
         many = "start,duration\n" + "".join(f"2026-10-{day} 09:00,2min\n" for day in range(10, 20))
         self.assertEqual(json.loads(self.nines(run + " --format json", 4, many))["verdict"], "differs")

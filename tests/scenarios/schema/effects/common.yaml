@@ -85,5 +85,6 @@ files:
     01/02/2025 00:00,,pool-0
     01/09/2025 00:00,01/09/2025 01:00,pool-1
   bare.csv: "start,duration\n2025-01-01,20\n"
+  marks.csv: "start;duration\n2025-01-01;1.250 min\n"
   up.json: '[{"metric": {"pod": "pool-0"}, "values": [[0, "1"], [86400, "0"], [172800, "1"], [345600, "1"]]}]'
   few.csv: "at\n0.5\n1.5\n"

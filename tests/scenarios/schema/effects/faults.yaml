@@ -124,6 +124,10 @@
   changes: {faults.trace.window: 400days, faults.trace.columns.durationUnit: min}
 - base: plain
   figures: run
+  with: {faults.trace: {file: marks.csv, scope: cluster, window: 4days, rotate: true, columns: {decimal: point}}}
+  changes: {faults.trace.columns.decimal: comma}
+- base: plain
+  figures: run
   with: {cluster.replication: 1, faults.trace: {file: up.json}}
   changes: {faults.trace.columns.gaps: down}
 
