@@ -25,9 +25,9 @@
 #include "scenarios/import/kubernetes/volumes.hpp"
 #include "scenarios/import/kubernetes/workloads.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
+#include "scenarios/schema/logs/log_prefixes.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/files.hpp"
-#include "scenarios/text/log_prefix.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -129,7 +129,6 @@ FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs, AliasBudg
   if (is_file_of_nines(text)) return {&file, Form::nines};
   if (is_status_text(text)) return {&file, Form::topology};
   if (is_topic_description(text) || is_server_properties(text)) return {&file, Form::kafka};
-  if (has_log_prefix(text)) return {&file, Form::unknown};
   // `helm get all` prints the manifests after the values.
   if (text.find("USER-SUPPLIED VALUES:") != std::string::npos || text.find("COMPUTED VALUES:") != std::string::npos)
     return {&file, Form::helm_values};
@@ -168,7 +167,7 @@ Errors why_not_read(const FileOfForm& read, const Catalogs& catalogs) {
   const Place start{read.file->name, 1, 1};
   if (read.form == Form::nines) return {{start, "this is a file of nines, so there is nothing to import; 'nines run' reads a scenario"}};
   if (is_log(read.file->text)) return {{start, "this is a log of incidents, not a deployment; 'nines fit' reads it"}};
-  if (has_log_prefix(as_utf8(read.file->text)))
+  if (describes_deployment(form_of({start.file, without_line_prefixes(as_utf8(read.file->text))}, catalogs)))
     return {{start, "each line begins with the prefix of a log, such as a time or the name of a service; remove it"}};
   if (as_utf8(read.file->text).find_first_not_of(" \t\r\n") == std::string::npos) return {{{read.file->name, 0, 0}, "the file is empty"}};
   if (std::filesystem::path(read.file->name).filename() == ".env") return {{start, "give only the Compose file; it finds the .env next to it"}};

@@ -73,9 +73,7 @@ void reject_producers(const Cluster& cluster, const Product& product, std::vecto
 }
 
 void reject_minimum(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
-  if (!product.in_sync || product.in_sync->caps_minimum || product.in_sync->rules.acks != world::Acks::all) return;
-  const std::vector<Topic> topics = topics_of(cluster);
-  if (const auto topic = std::ranges::find_if(topics, &Topic::is_minimum_capped); topic != topics.end())
+  if (const std::optional<Topic> topic = topic_that_refuses_writes(cluster))
     all.push_back({"minimum_above_replicas",
                    {"inSync.minReplicas", "topics"},
                    fmt::format("This release of {} refuses every write with acks=all to {}, because min.insync.replicas exceeds the replication "

@@ -12,9 +12,10 @@
 #include "scenarios/advise/layouts.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/reading.hpp"
-#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
+#include "scenarios/run/translate/kafka/in_sync_of.hpp"
+#include "scenarios/schema/product_rules.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/schema/kafka/topics.hpp"
 
@@ -36,8 +37,7 @@ Design tiered_design(Design design, Duration local, double retained_s) {
 }  // namespace
 
 Duration rebuild_time(const Evaluation& design, std::size_t cluster) {
-  const std::optional<world::InSync>& in_sync = design.world().clusters[cluster].in_sync;
-  return in_sync ? in_sync->refill : 0s;
+  return time_to_copy_log(design.world(), cluster);
 }
 
 // Tiered storage is another system for the team to run, so it is shown and never chosen unasked. The brokers
@@ -45,7 +45,7 @@ Duration rebuild_time(const Evaluation& design, std::size_t cluster) {
 std::optional<Candidate> Adviser::with_tiered_storage(const Candidate& choice) const {
   constexpr double notable_saving = 0.05;
   const Cluster& cluster = choice.evaluation->scenario().clusters[choices_.cluster];
-  if (!cluster.product || !cluster.product->in_sync || tiered_bytes(cluster) > 0) return std::nullopt;
+  if (!product_of(cluster).has_topics() || tiered_bytes(cluster) > 0) return std::nullopt;
   const double retained_s = mean_retained_s(cluster);
   std::optional<Evaluation> evaluation;
   Design design;

@@ -149,7 +149,7 @@ void KafkaSettingsReader::note_others(const SeenProgram& broker) {
     const std::string written = text_below(variable, {"name"}), name = setting_of_variable(written);
     if (is_read_elsewhere(name) && is_ignored_by_kafka_image(broker, written))
       note({first_word(written), text_below(variable, {"value"}), variable.place,
-            "this image ignores it too; leave out CFG_"});
+            "this image ignores it unless you leave out CFG_"});
     else
       consider(name, text_below(variable, {"value"}), variable.place);
   }

@@ -193,7 +193,7 @@ class TopicsReader {
     topics_.push_back(usual_);
     Said<int>& partitions = topics_.back().partitions;
     if (partitions.value > 1)
-      partitions.how += "; " + assumed("one topic");
+      partitions.how += ", for one topic";
     else
       partitions = {deployment_.brokers.value, assumed("one partition for each broker")};
     settings_.note({"the list of topics",

@@ -62,6 +62,14 @@ std::vector<Topic> topics_of(const Cluster& cluster) {
   return all;
 }
 
+std::optional<Topic> topic_that_refuses_writes(const Cluster& cluster) {
+  const std::optional<InSyncProduct>& product = product_of(cluster).in_sync;
+  if (!product || product->caps_minimum || product->rules.acks != world::Acks::all) return std::nullopt;
+  const std::vector<Topic> topics = topics_of(cluster);
+  const auto found = std::ranges::find_if(topics, &Topic::is_minimum_capped);
+  return found == topics.end() ? std::nullopt : std::optional(*found);
+}
+
 bool is_weaker(const Topic& one, const Topic& other) {
   const auto strength = [](const Topic& topic) {
     return std::tuple(topic.replication > 1, topic.tolerated() > 0, !topic.unclean_election,

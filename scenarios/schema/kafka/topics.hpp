@@ -18,6 +18,9 @@ Topic usual_topic(const Cluster& cluster);  // With the cluster's values and all
 // In the order of the cluster's partitions, and with all of them. The topic of offsets is not among them.
 std::vector<Topic> topics_of(const Cluster& cluster);
 
+// The first topic whose minimum exceeds its replicas, if the product then refuses the cluster's writes.
+std::optional<Topic> topic_that_refuses_writes(const Cluster& cluster);
+
 // Whether `one` stops or loses records more easily.
 bool is_weaker(const Topic& one, const Topic& other);
 std::string topic_said(const Topic& topic);  // "topic ledger", or "other topics".
