@@ -100,13 +100,13 @@ Errors errors_of_foreign_file(const SourceFile& file) {
 // The inputs of the scenario at `place`, which is the last of `texts`. Its catalogue files and its basis are looked up in `stored` first. If it is a
 // file of a deployment, a scenario that names it takes its place in `texts`.
 tl::expected<Inputs, Refusal> inputs_at(const std::string& place, std::vector<SourceFile>& texts, const std::vector<Setting>& settings,
-                                        const Catalogs& catalogs, const Attachments& stored, Wanted wanted) {
+                                        const Catalogs& catalogs, const Attachments& stored, Wanted wanted, std::span<const std::string> others = {}) {
   auto basis = attached_basis(stored);
   if (!basis) return refuse({LoadFailure::Kind::unreadable, std::move(basis.error())}, {});
   Inputs inputs{.scenario = texts.back(), .folder = path_beside(place, ""), .basis = std::move(*basis), .means_data = wanted != Wanted::solvable};
   for (const auto& [name, text] : stored)
     if (is_catalog_path(name)) inputs.catalogs.push_back({name, text});
-  auto whole = with_basis(std::move(inputs), settings, catalogs);
+  auto whole = with_basis(std::move(inputs), settings, catalogs, {}, others);
   if (!whole) return refuse(whole.error(), texts);
   if (const Errors errors = errors_of_foreign_file(whole->scenario); !errors.empty()) return refuse(Exit::scenario_invalid, errors, texts);
   texts.back() = whole->scenario;
@@ -198,7 +198,7 @@ FileKind kind_of_operand(const std::string& operand) {
 }
 
 tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings, Wanted wanted,
-                                   const std::string& text_of_it, const Attachments& stored) {
+                                   const std::string& text_of_it, const Attachments& stored, std::span<const std::string> others) {
   auto source = text_of_it.empty() ? source_of(operand) : SourceFile{operand == "-" ? "<stdin>" : operand, text_of_it};
   if (!source) return tl::unexpected<Refusal>(std::move(source.error()));
   Loaded loaded;
@@ -226,7 +226,7 @@ tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& c
     std::erase_if(applied, [](const Setting& setting) { return setting.path.starts_with("incidents."); });  // The scenario's text lacks the incident.
     applied.insert(applied.begin(), incident->beside.settings.begin(), incident->beside.settings.end());
   }
-  auto found = inputs_at(place, loaded.texts, applied, catalogs, stored, wanted);
+  auto found = inputs_at(place, loaded.texts, applied, catalogs, stored, wanted, others);
   if (!found) return tl::unexpected<Refusal>(std::move(found.error()));
   Inputs& inputs = *found;
   const Basis* basis = inputs.basis.get();
@@ -362,9 +362,9 @@ Wanted wanted_by(const Arguments& arguments) {
   return needs_solver ? Wanted::solvable : Wanted::scenario;
 }
 
-tl::expected<Loaded, Exit> load(const Arguments& arguments, Wanted wanted) {
+tl::expected<Loaded, Exit> load(const Arguments& arguments, Wanted wanted, std::span<const std::string> others) {
   if (wanted == Wanted::scenario) wanted = wanted_by(arguments);
-  auto loaded = load(arguments.operands.front(), embedded_catalogs(), arguments.settings, wanted, arguments.scenario_text, arguments.attachments);
+  auto loaded = load(arguments.operands.front(), embedded_catalogs(), arguments.settings, wanted, arguments.scenario_text, arguments.attachments, others);
   if (loaded && arguments.command == Command::incident && !arguments.has_typed("fault"))
     if (const Errors errors = errors_of_incidents(*loaded, arguments.incident.name); !errors.empty())
       loaded = refuse(Exit::scenario_invalid, render(errors, loaded->texts));

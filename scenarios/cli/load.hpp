@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -67,11 +68,12 @@ FileKind kind_of_operand(const std::string& operand);
 // Loads a scenario. The operand "-" is standard input. If a file and a library scenario have the same name, the file is used. An incident file is
 // accepted only with scenario_or_incident. If `text_of_it` is not empty, it is used instead of the text that the operand names. So are `stored` files
 // instead of those that it refers to.
+// `others` are further files of the cluster that the operand describes; see import/cluster_files.hpp.
 // With `solvable`, a file of Kafka stands only for its controllers.
 enum class Wanted : unsigned char { scenario, scenario_or_incident, solvable };
 Wanted wanted_by(const Arguments& arguments);  // It follows from the method.
-tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
-                                   Wanted wanted = Wanted::scenario, const std::string& text_of_it = {}, const Attachments& stored = {});
+tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings, Wanted wanted = Wanted::scenario,
+                                   const std::string& text_of_it = {}, const Attachments& stored = {}, std::span<const std::string> others = {});
 // `varied` holds the texts of --vary.
 tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const Catalogs& catalogs, const std::vector<Setting>& settings,
                                               const std::vector<std::string>& varied = {}, Wanted wanted = Wanted::scenario);
@@ -84,6 +86,6 @@ tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std
 tl::expected<void, Refusal> load_arrivals(const Arguments& arguments, Loaded& loaded, Incident& incident);
 
 // Loads the scenario of a command and logs its warnings. If there are errors, they are logged and the exit code is returned.
-tl::expected<Loaded, Exit> load(const Arguments& arguments, Wanted wanted = Wanted::scenario);
+tl::expected<Loaded, Exit> load(const Arguments& arguments, Wanted wanted = Wanted::scenario, std::span<const std::string> others = {});
 
 }  // namespace nines::scenarios

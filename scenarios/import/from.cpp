@@ -218,7 +218,8 @@ bool is_deployment_file(const SourceFile& file, const Catalogs& catalogs) {
   return !root || (root->find("from") == nullptr && (kind == nullptr || kind->text != "Scenario"));
 }
 
-tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Setting>& settings, const Catalogs& catalogs, const ListFolder& list_folder) {
+tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Setting>& settings, const Catalogs& catalogs,
+                                             const ListFolder& list_folder, std::span<const std::string> others) {
   std::vector<SourceFile> files;
   if (is_deployment_file(inputs.scenario, catalogs)) {
     files.push_back({inputs.scenario.name, as_utf8(std::move(inputs.scenario.text))});
@@ -241,8 +242,10 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
     if (Errors errors = options_not_in(*inputs.basis, settings); !errors.empty()) return invalid(std::move(errors));
     return inputs;
   }
-  if (files.empty() || std::any_of(settings.begin(), settings.end(), [](const Setting& setting) { return setting.path == "from"; })) {
-    auto read = read_from_files(**from, inputs);
+  if (files.empty() || !others.empty() || std::any_of(settings.begin(), settings.end(), [](const Setting& setting) { return setting.path == "from"; })) {
+    FromDocument all = **from;
+    for (const std::string& path : others) all.files.push_back({std::filesystem::path(path).filename().string(), {inputs.scenario.name, 1, 1}});
+    auto read = read_from_files(all, inputs);
     if (!read) return tl::unexpected(std::move(read.error()));
     files = std::move(*read);
   }

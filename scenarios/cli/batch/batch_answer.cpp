@@ -191,7 +191,7 @@ std::string BatchAnswer::error_said() const {
 }
 
 std::string answer_as_bytes(const BatchFiles& all, const BatchFile& file, Arguments options) {
-  options.operands = {file.path};
+  options.operands = file.cluster.paths;
   BatchAnswer answer;
   try {
     answer = evaluated_file(all, file, options);

@@ -71,7 +71,7 @@ void write_batch_json(const BatchFiles& files, const BatchSummary& summary, cons
                                   {"exit_code", static_cast<int>(summary.exit())},
                                   {"counts", summary.counts()},
                                   {"skipped", files.skipped},
-                                  {"skipped_clusters", files.skipped_clusters}});
+                                  {"skipped_clusters", paths_of(files.skipped_clusters)}});
   head.back() = ',';
   to(head + "\"board\":" + json(summary.board()) + ",\"scenarios\":[");
   const char* separator = "\n";

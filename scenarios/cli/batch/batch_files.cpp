@@ -52,22 +52,37 @@ struct FoundFile {
 // Templates of Helm and Jinja are valid YAML only after rendering.
 bool has_template_marks(const std::string& text) { return text.find("{{") != std::string::npos || text.find("{%") != std::string::npos; }
 
-// Null if the file alone describes no cluster.
-SharedBasis imported_cluster(const std::string& path, const std::vector<Setting>& settings) {
+// Null if the files describe no cluster.
+SharedBasis imported_cluster(const ClusterFiles& files, const std::vector<Setting>& settings) {
   const ReadWatch unwatched([](const std::string&) {});
+  const std::string& path = files.first();
   auto text = read_text(path, most_import_bytes);
   if (!text || text->size() > most_import_bytes) return nullptr;
   Inputs inputs{.scenario = {path, std::move(*text)}, .folder = std::filesystem::path(path).parent_path().string()};
   if (!is_deployment_file(inputs.scenario, embedded_catalogs())) return nullptr;
-  const auto whole = with_basis(std::move(inputs), settings);
+  const auto whole = with_basis(std::move(inputs), settings, embedded_catalogs(), {}, files.others());
   return whole ? whole->basis : nullptr;
+}
+
+// A mistake in another file must not hide a cluster. Its error is reported when the cluster is loaded.
+bool is_or_has_cluster(const ClusterFiles& files, const std::vector<Setting>& settings) {
+  const auto is_cluster = [&](const std::string& path) { return imported_cluster({{path}}, settings) != nullptr; };
+  return imported_cluster(files, settings) != nullptr || (files.paths.size() > 1 && std::ranges::any_of(files.with_servers(), is_cluster));
+}
+
+std::optional<SourceFile> manifest_at(const std::string& path) {
+  std::error_code ignored;
+  if (path == "-" || !std::filesystem::is_regular_file(path, ignored)) return std::nullopt;
+  const ReadWatch unwatched([](const std::string&) {});
+  SourceFile file{path, read_text(path, most_import_bytes).value_or("")};
+  return has_manifests(file, embedded_catalogs()) ? std::optional(std::move(file)) : std::nullopt;
 }
 
 FoundFile found_file(const std::string& path) {
   using enum FoundFile::Kind;
   const std::string extension = lowered(std::filesystem::path(path).extension().string());
   const bool is_yaml = extension == ".yaml" || extension == ".yml";
-  if ((!is_yaml && extension != ".json") || !can_be_read_again(path)) return {};
+  if (!has_name_of_data(path) || !can_be_read_again(path)) return {};
   std::error_code ignored;
   if (!std::filesystem::exists(path, ignored)) return {unreadable, {{{}, "cannot read " + shown(path) + ": the link leads nowhere"}}};
   const ReadWatch unwatched([](const std::string&) {});  // It may be an earlier output. A scenario is read again, and then guarded.
@@ -95,16 +110,21 @@ class BatchReader {
     Arguments run = arguments_;
     run.command = Command::run;
     all_.command = run.canonical();
-    std::vector<std::string> without_scenarios;
+    std::vector<std::string> operands, without_scenarios;
     for (const std::string& operand : arguments_.operands) {
       const std::string path = std::filesystem::path(operand).lexically_normal().string();
-      if (!is_folder(operand))
-        add_scenario(is_same_file(path, operand) && path != "-" && std::filesystem::exists(path, ignored_) ? path : operand);
-      else if (add_folder(operand) == 0)
-        without_scenarios.push_back(operand);
+      const bool is_file = !is_folder(operand) && is_same_file(path, operand) && path != "-" && std::filesystem::exists(path, ignored_);
+      operands.push_back(is_file ? path : operand);
+    }
+    for (const ClusterFiles& operand : joined_operands(operands)) {
+      if (!is_folder(operand.first()))
+        add_scenario(operand);
+      else if (add_folder(operand.first()) == 0)
+        without_scenarios.push_back(operand.first());
+      if (!operand.servers.empty()) all_.manifests.insert(all_.manifests.end(), operand.paths.begin(), operand.paths.end());
     }
     std::erase_if(all_.skipped, [&](const std::string& path) { return paths_.contains(path); });
-    keep_only_clusters(all_.skipped_clusters);
+    find_skipped_clusters();
     for (const std::string& folder : without_scenarios) refuse_if_unused(folder);
     return std::move(all_);
   }
@@ -113,18 +133,28 @@ class BatchReader {
   bool warns() const { return purpose_ == Purpose::run && !arguments_.quiet; }
   std::filesystem::path real_path(const std::string& path) { return std::filesystem::weakly_canonical(path, ignored_); }
 
-  void keep_only_clusters(std::vector<std::string>& paths) {
+  void find_skipped_clusters() {
     const auto is_covered = [&](const std::string& path) { return paths_.contains(path) || imported_.contains(real_path(path)); };
-    std::vector<std::string> clusters;
-    for (const std::string& path : paths) {
-      const SharedBasis basis = is_covered(path) ? nullptr : imported_cluster(path, arguments_.settings);
-      if (basis == nullptr) continue;
-      clusters.push_back(path);
-      for (const SourceFile& file : basis->files)
-        if (!is_same_file(file.name, path)) imported_.insert(real_path(file.name));
+    std::vector<ClusterFiles>& clusters = all_.skipped_clusters;
+    std::vector<SourceFile> manifests;
+    for (const std::string& path : data_) {
+      if (is_covered(path)) continue;
+      if (auto manifest = manifest_at(path)) {
+        manifests.push_back(std::move(*manifest));
+      } else if (const SharedBasis basis = imported_cluster({{path}}, arguments_.settings)) {
+        clusters.push_back({{path}});
+        for (const SourceFile& file : basis->files)
+          if (!is_same_file(file.name, path)) imported_.insert(real_path(file.name));
+      }
     }
-    std::erase_if(clusters, is_covered);
-    paths = std::move(clusters);
+    std::erase_if(clusters, [&](const ClusterFiles& cluster) { return is_covered(cluster.first()); });
+    std::erase_if(manifests, [&](const SourceFile& file) { return is_covered(file.name); });
+    for (const SourceFile& file : manifests) all_.manifests.push_back(file.name);
+    for (ClusterFiles& cluster : clusters_among(std::move(manifests), embedded_catalogs()))
+      if (is_or_has_cluster(cluster, arguments_.settings)) clusters.push_back(std::move(cluster));
+    std::ranges::stable_sort(clusters, {}, [&](const ClusterFiles& cluster) { return std::ranges::find(data_, cluster.first()); });
+    for (const std::string& path : all_.skipped)
+      if (imported_.contains(real_path(path))) all_.named.insert(path);
   }
 
   // A folder without scenarios is fine if other operands name its clusters.
@@ -132,7 +162,8 @@ class BatchReader {
     const std::string prefix = (real_path(folder) / "").string();
     const auto is_inside = [&](const std::string& path) { return real_path(path).string().starts_with(prefix); };
     if (std::ranges::any_of(paths_, is_inside)) return;
-    if (purpose_ == Purpose::find && arguments_.command != Command::validate && std::ranges::any_of(all_.skipped_clusters, is_inside)) return;
+    if (purpose_ == Purpose::find && arguments_.command != Command::validate && std::ranges::any_of(paths_of(all_.skipped_clusters), is_inside))
+      return;
     const std::string what = "the folder " + shown(folder) + " holds no scenario: a .yaml file with 'kind: Scenario'";
     add_error(folder, Exit::input_or_output, {{{}, what}});
   }
@@ -172,11 +203,11 @@ class BatchReader {
     if (found.kind == other || found.kind == data || found.kind == empty) {
       if (is_output(entry)) return 0;
       all_.skipped.push_back(path);
-      if (found.kind == data) all_.skipped_clusters.push_back(path);
+      if (found.kind == data) data_.push_back(path);
       return 0;
     }
     if (found.kind == scenario)
-      add_scenario(path);
+      add_scenario({{path}});
     else
       add_error(path, found.kind == invalid ? Exit::scenario_invalid : Exit::input_or_output, std::move(found.errors));
     return 1;
@@ -193,22 +224,25 @@ class BatchReader {
         log_plain(render({error}, std::string_view()));
   }
 
-  void add_scenario(const std::string& path) {
+  void add_scenario(const ClusterFiles& cluster) {
+    const std::string& path = cluster.first();
     if (can_be_read_again(path) && analysis::is_hdf5(path))
       return add_error(path, Exit::scenario_invalid, {{{}, shown(path) + " is a result file: to repeat it, run it alone"}});
     if (!paths_.insert(path).second) return;
-    const auto loaded = load(path, embedded_catalogs(), arguments_.settings, wanted_by(arguments_));
+    paths_.insert(cluster.paths.begin(), cluster.paths.end());
+    const auto loaded = load(path, embedded_catalogs(), arguments_.settings, wanted_by(arguments_), {}, {}, cluster.others());
     if (!loaded) {
       const Refusal& refusal = loaded.error();
       if (purpose_ == Purpose::run) log_plain(arguments_.as_typed(refusal.text));
       all_.files.push_back({path, refusal.exit == Exit::input_or_output ? refusal.exit : Exit::scenario_invalid, refusal.errors});
+      all_.files.back().cluster = cluster;
       return;
     }
     if (warns()) log_warnings(loaded->scenario, loaded->source->inputs().basis.get(), loaded->texts);
     if (warns()) log_plain(note_on_moved_settings(*loaded->source, safe_line(path)));
     if (const SharedBasis& basis = loaded->source->inputs().basis)
       for (const SourceFile& named : basis->files) imported_.insert(real_path(named.name));
-    BatchFile file{path};
+    BatchFile file{.path = path, .cluster = cluster};
     ByteWriter hashes;
     const auto add_part = [&](const std::string& name, const std::string& text) {
       const auto [known, is_new] = texts_.try_emplace({hash_of(text), text.size()}, all_.texts.size());
@@ -228,6 +262,7 @@ class BatchReader {
   BatchFiles all_;
   std::set<std::filesystem::path> imported_;  // The files that scenarios and clusters refer to.
   std::set<std::string> paths_;
+  std::vector<std::string> data_;  // The YAML and JSON files in the folders that are no scenarios.
   std::map<std::filesystem::path, std::size_t> folders_;
   std::map<std::pair<std::uint64_t, std::size_t>, std::size_t> texts_;  // By hash and length.
   std::error_code ignored_;
@@ -237,16 +272,47 @@ class BatchReader {
 
 bool is_batch(const Arguments& arguments) { return arguments.operands.size() > 1 || std::ranges::any_of(arguments.operands, is_folder); }
 
+bool has_name_of_data(const std::string& path) {
+  const std::string extension = lowered(std::filesystem::path(path).extension().string());
+  return extension == ".yaml" || extension == ".yml" || extension == ".json";
+}
+
+std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& operands) {
+  std::vector<SourceFile> manifests;
+  for (const std::string& operand : std::set(operands.begin(), operands.end()))
+    if (auto manifest = manifest_at(operand)) manifests.push_back(std::move(*manifest));
+  const std::vector<ClusterFiles> clusters = clusters_among(std::move(manifests), embedded_catalogs());
+  const std::vector<std::string> joined = paths_of(clusters);
+  std::vector<ClusterFiles> all;
+  for (const std::string& operand : operands) {
+    if (const auto cluster = std::ranges::find(clusters, operand, &ClusterFiles::first); cluster != clusters.end())
+      all.push_back(*cluster);
+    else if (std::ranges::count(joined, operand) == 0)
+      all.push_back({{operand}});
+  }
+  return all;
+}
+
+std::vector<std::string> paths_of(const std::vector<ClusterFiles>& clusters) {
+  std::vector<std::string> paths;
+  std::set<std::string> seen;
+  for (const ClusterFiles& cluster : clusters)
+    for (const std::string& path : cluster.paths)
+      if (seen.insert(path).second) paths.push_back(path);
+  return paths;
+}
+
 BatchFiles read_batch_files(const Arguments& arguments) { return BatchReader(arguments, BatchReader::Purpose::run).read(); }
 
 BatchFiles find_batch_files(const Arguments& arguments) { return BatchReader(arguments, BatchReader::Purpose::find).read(); }
 
 std::vector<std::string> skipped_said(const BatchFiles& files) {
   std::vector<std::string> sentences, words;
-  for (const std::string& path : files.skipped_clusters) words.push_back(safe_line(quoted(path)));
+  const std::size_t clusters = files.skipped_clusters.size();
+  for (const std::string& path : paths_of(files.skipped_clusters)) words.push_back(safe_line(quoted(path)));
   if (!words.empty())
-    sentences.push_back(fmt::format("Skipped: {} without a scenario. To include {}, add to the command: {}",
-                                    analysis::counted(words.size(), "clusters"), words.size() == 1 ? "it" : "them", fmt::join(words, " ")));
+    sentences.push_back(fmt::format("Skipped: {} without a scenario. To include {}, add to the command: {}", analysis::counted(clusters, "clusters"),
+                                    clusters == 1 ? "it" : "them", fmt::join(words, " ")));
   if (files.skipped.size() > words.size())
     sentences.push_back("Skipped: " + analysis::counted(files.skipped.size() - words.size(), "files") + " of other kinds.");
   return sentences;
@@ -273,7 +339,13 @@ std::string bytes_of(const BatchFiles& files) {
     }
   }
   to.number(files.skipped_clusters.size());
-  for (const std::string& path : files.skipped_clusters) to.text(path);
+  for (const ClusterFiles& cluster : files.skipped_clusters) to.text(cluster.first());
+  const auto store_others = [&](const ClusterFiles& cluster) {
+    to.number(cluster.others().size());
+    for (const std::string& path : cluster.others()) to.text(path);
+  };
+  for (const ClusterFiles& cluster : files.skipped_clusters) store_others(cluster);
+  for (const BatchFile& file : files.files) store_others(file.cluster);
   return to.take();
 }
 
@@ -285,6 +357,7 @@ std::optional<BatchFiles> batch_files_in(std::string_view bytes) {
   all.files.resize(from.count(20));
   for (BatchFile& file : all.files) {
     file.path = from.text();
+    file.cluster = {{file.path}};
     file.exit = static_cast<Exit>(from.byte());
     file.errors = stored_errors(from);
     file.unit.point = from.word();
@@ -298,7 +371,13 @@ std::optional<BatchFiles> batch_files_in(std::string_view bytes) {
     if (file.parts.empty() == file.errors.empty()) from.fail();
   }
   if (from.finished()) return all;  // Journals of earlier versions end here.
-  for (std::size_t left = from.count(1); left > 0; --left) all.skipped_clusters.emplace_back(from.text());
+  for (std::size_t left = from.count(1); left > 0; --left) all.skipped_clusters.push_back({{std::string(from.text())}});
+  if (from.finished()) return all;  // Other earlier versions end here.
+  const auto read_others = [&](ClusterFiles& cluster) {
+    for (std::size_t left = from.count(1); left > 0; --left) cluster.paths.emplace_back(from.text());
+  };
+  for (ClusterFiles& cluster : all.skipped_clusters) read_others(cluster);
+  for (BatchFile& file : all.files) read_others(file.cluster);
   return from.finished() ? std::optional(std::move(all)) : std::nullopt;
 }
 

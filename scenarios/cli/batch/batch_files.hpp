@@ -4,12 +4,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "scenarios/cli/load.hpp"
+#include "scenarios/import/cluster_files.hpp"
 #include "scenarios/sweep/unit.hpp"
 
 namespace nines::scenarios {
@@ -25,6 +27,8 @@ struct BatchFile {
   Unit unit{};
   // Names, and indices in BatchFiles::texts. The scenario comes first, then the files that it names.
   std::vector<std::pair<std::string, std::size_t>> parts{};
+  // `path`, and the other manifests of its cluster.
+  ClusterFiles cluster{{path}};
 };
 
 struct BatchFiles {
@@ -32,15 +36,26 @@ struct BatchFiles {
   std::vector<BatchFile> files{};
   std::vector<std::string> skipped{};  // The paths of the other files in the folders.
   std::vector<std::string> texts{};    // Each once: many scenarios may name the same large trace.
-  // The skipped files that describe a cluster by themselves, such as Helm values. Files that a scenario or
+  // The clusters that skipped files describe without a scenario, as Helm values do. Files that a scenario or
   // another of these files refers to are not among them.
-  std::vector<std::string> skipped_clusters{};
+  std::vector<ClusterFiles> skipped_clusters{};
+  // The gate needs the next two members, and journals do not store them.
+  std::vector<std::string> manifests{};  // All files that may be joined with their neighbours.
+  std::set<std::string> named{};         // The skipped files that another file refers to.
 };
+
+// Whether a file in a folder may be a scenario or a manifest, by its extension.
+bool has_name_of_data(const std::string& path);
+
+// The operands in their order. Manifests that describe one cluster together become one entry.
+std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& operands);
 
 // Logs the errors and warnings of each file.
 BatchFiles read_batch_files(const Arguments& arguments);
 // The same without any log. A folder that has clusters but no scenario is an error only for `nines validate`.
 BatchFiles find_batch_files(const Arguments& arguments);
+
+std::vector<std::string> paths_of(const std::vector<ClusterFiles>& clusters);  // Each path once.
 
 // Sentences on the skipped files: the clusters by name, and how many others there are.
 std::vector<std::string> skipped_said(const BatchFiles& files);

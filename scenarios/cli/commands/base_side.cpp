@@ -100,10 +100,12 @@ std::vector<std::string> adopted_files(const Source& head, EarlierFiles& files) 
   return names;
 }
 
-tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inputs, const std::vector<Setting>& settings, const EarlierFiles& files) {
+tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inputs, const std::vector<Setting>& settings, const EarlierFiles& files,
+                                        std::span<const std::string> others) {
   const auto list = [&](const std::string& folder) { return files.list(folder); };
-  auto source =
-      with_basis(std::move(inputs), settings, embedded_catalogs(), list).and_then([&](Inputs whole) { return Source::of(std::move(whole), settings); });
+  auto source = with_basis(std::move(inputs), settings, embedded_catalogs(), list, others).and_then([&](Inputs whole) {
+    return Source::of(std::move(whole), settings);
+  });
   if (source) return std::move(*source);
   const LoadFailure& failure = source.error();
   Errors errors = failure.errors;
@@ -115,12 +117,12 @@ tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inpu
 
 }  // namespace
 
-tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head) {
+tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head, const ClusterFiles& before) {
   const std::string &operand = arguments.operands.front(), &revision = arguments.base;
   auto git = GitRevision::open(revision, operand);
   if (!git) return refused_by_git(git.error());
   const auto files = std::make_shared<EarlierFiles>(std::move(*git), revision);
-  auto earlier = files->find(operand);
+  auto earlier = files->find(before.first());
   if (!earlier) return refused_by_git(earlier.error());
   const std::string name = revision + ':' + operand;
   std::vector<Setting> settings = arguments.settings;
@@ -142,7 +144,7 @@ tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const
     const bool is_of_deployment = basis && std::any_of(basis->files.begin(), basis->files.end(), is_it);
     return files->read(path, limit, is_new && !is_of_deployment ? IfMissing::take_todays : IfMissing::refuse);
   };
-  auto source = source_at(revision, std::move(inputs), settings, *files);
+  auto source = source_at(revision, std::move(inputs), settings, *files, before.others());
   if (!source) return tl::unexpected(std::move(source.error()));
   return BaseSide{std::move(*source), name, files->notes()};
 }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/cli/load.hpp"
+#include "scenarios/import/cluster_files.hpp"
 
 namespace nines::scenarios {
 
@@ -17,7 +18,7 @@ struct BaseSide {
 };
 
 // `head` is the scenario as it is now. If the revision lacks the scenario but has files that its `from` names, these are used with today's scenario.
-// If it has none of them, the first side is `head` itself.
-tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head);
+// If it has none of them, the first side is `head` itself. `before` are the paths to look for in the revision.
+tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head, const ClusterFiles& before);
 
 }  // namespace nines::scenarios

@@ -44,7 +44,7 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
     log_error("--base needs a scenario or a file of a deployment in a git repository, not a result, a built-in scenario or standard input");
     return Exit::usage;
   }
-  auto base = load_base_side(arguments, *all.front().source);
+  auto base = load_base_side(arguments, *all.front().source, compared.files.empty() ? ClusterFiles{{arguments.operands.front()}} : compared.files.front());
   if (!base && base.error().exit == Exit::scenario_invalid && arguments.gate)
     base = BaseSide{*all.front().source, arguments.base + ':' + arguments.operands.front(), {repaired_note}, true};
   if (!base) {
@@ -76,7 +76,9 @@ Exit add_contenders(const Arguments& arguments, Compared& compared) {
     } else {
       Arguments alone = arguments;
       alone.operands = {operand};
-      auto read = load(alone);
+      const bool is_today = all.size() + 1 == arguments.operands.size();
+      const ClusterFiles files = compared.files.empty() ? ClusterFiles{{operand}} : is_today ? compared.files.back() : compared.files.front();
+      auto read = load(alone, Wanted::scenario, files.others());
       if (!read) return read.error();
       one.side.name = read->scenario.metadata.name;
       one.source = read->source;
@@ -259,7 +261,7 @@ Exit load_sides(const Arguments& arguments, Compared& compared) {
 }
 
 Exit compare_sides(const Arguments& arguments, Compared& compared) {
-  auto& [all, notes, is_new, adopted, has_moved, shows_figures, gated, book] = compared;
+  auto& [all, notes, is_new, adopted, has_moved, shows_figures, files, gated, book] = compared;
   const OtherVersions others = align_versions(all, arguments);
   if (arguments.format == Format::junit || arguments.format == Format::github || arguments.format == Format::csv)  // These formats have no alarms.
     for (const std::string& sentence : others.mixed) log_warning(sentence);

@@ -7,6 +7,7 @@
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/exit.hpp"
 #include "scenarios/compare/contest.hpp"
+#include "scenarios/import/cluster_files.hpp"
 
 namespace nines::scenarios {
 
@@ -17,6 +18,8 @@ struct Compared {
   std::vector<std::string> adopted;  // The files of a new cluster that are not new.
   bool has_moved = false;            // Its file is in another folder now, and two folders are compared.
   bool shows_figures = true;         // False for a cluster of a fleet.
+  // The files of the earlier side and of today's, for a cluster of a fleet. Otherwise it is empty.
+  std::vector<ClusterFiles> files;
   Gated gated;
   analysis::Book book;
 };

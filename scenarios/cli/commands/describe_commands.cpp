@@ -120,22 +120,26 @@ std::vector<BatchFile> files_to_validate(const Arguments& arguments) {
     return operand != "-" && std::filesystem::is_directory(operand, ignored) && path.extension() != ".journal";
   };
   const bool has_folder = std::ranges::any_of(arguments.operands, is_plain_folder);
+  if (!has_folder) {
+    for (const ClusterFiles& cluster : joined_operands(arguments.operands)) files.push_back({.path = cluster.first(), .cluster = cluster});
+    return files;
+  }
   for (const std::string& operand : arguments.operands) {
-    if (has_folder && (is_plain_folder(operand) || can_be_read_again(operand)))
+    if (is_plain_folder(operand) || can_be_read_again(operand))
       batch.operands.push_back(operand);
     else
       files.push_back({operand});
   }
-  if (!has_folder) return files;
   const BatchFiles found = find_batch_files(batch);
   if (!arguments.quiet)
     for (const std::string& sentence : skipped_said(found)) log_plain(sentence + '\n');
-  for (const BatchFile& file : found.files) files.push_back(is_plain_folder(file.path) ? file : BatchFile{file.path});
+  for (const BatchFile& file : found.files)
+    files.push_back(is_plain_folder(file.path) ? file : BatchFile{.path = file.path, .cluster = file.cluster});
   return files;
 }
 
 CheckedFile checked_operand(const BatchFile& file, const std::vector<Setting>& settings) {
-  if (file.errors.empty()) return check_file(file.path, settings);
+  if (file.errors.empty()) return check_files(file.cluster, settings);
   return {.kind = "a folder", .refusal = Refusal{file.exit, "nines: error: " + file.errors.front().what + '\n'}};
 }
 

@@ -91,9 +91,10 @@ CheckedFile checked_sweep(const std::string& operand, const std::vector<Setting>
 }
 
 // A scenario, an incident, or a file of a deployment.
-CheckedFile checked_scenario(CheckedFile file, const std::string& operand, const std::string& text, const std::vector<Setting>& settings) {
+CheckedFile checked_scenario(CheckedFile file, const std::string& operand, const std::string& text, const std::vector<Setting>& settings,
+                             std::span<const std::string> others = {}) {
   const bool can_be_repeated = can_be_read_again(operand);
-  auto loaded = load(operand, embedded_catalogs(), settings, Wanted::scenario_or_incident, can_be_repeated ? "" : text);
+  auto loaded = load(operand, embedded_catalogs(), settings, Wanted::scenario_or_incident, can_be_repeated ? "" : text, {}, others);
   if (!loaded) {
     file.refusal = std::move(loaded.error());
     return file;
@@ -235,6 +236,13 @@ CheckedFile check_file(const std::string& operand, const std::vector<Setting>& s
   }
   const auto built_in = read_inputs(operand);
   return built_in ? checked_text(operand, built_in->scenario, settings) : with_outcome({}, built_in, {}, Exit::input_or_output);
+}
+
+CheckedFile check_files(const ClusterFiles& files, const std::vector<Setting>& settings) {
+  if (files.others().empty()) return check_file(files.first(), settings);
+  CheckedFile file = file_of_kind(fmt::format("{} files of Kubernetes resources", files.paths.size()), "run", files.first());
+  for (const std::string& path : files.others()) file.command += ' ' + quoted(path);
+  return checked_scenario(std::move(file), files.first(), {}, settings, files.others());
 }
 
 CheckedDesign check_design(const Scenario& scenario) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/cli/load.hpp"
+#include "scenarios/import/cluster_files.hpp"
 
 namespace nines::scenarios {
 
@@ -19,6 +20,7 @@ struct CheckedFile {
 };
 
 CheckedFile check_file(const std::string& operand, const std::vector<Setting>& settings);
+CheckedFile check_files(const ClusterFiles& files, const std::vector<Setting>& settings);
 
 // The verdict on a design, as far as it needs no solved or simulated availability.
 struct CheckedDesign {

@@ -126,14 +126,35 @@ Result<std::string> FleetChanges::read_earlier(const std::string& path, std::siz
 
 bool FleetChanges::existed(const std::string& path) const { return read_earlier(path, most_import_bytes).has_value(); }
 
-std::vector<std::string> FleetChanges::earlier_cluster(const std::string& path) const {
+bool FleetChanges::is_ignored(const std::string& path) const {
+  if (!git_ || paths_.contains(path)) return false;
+  const std::filesystem::path file = path;
+  const auto [names, is_new] = earlier_names_.try_emplace(file.has_parent_path() ? file.parent_path().string() : ".");
+  if (is_new) names->second = git_->list(names->first);
+  return std::ranges::count(names->second, file.filename().string()) == 0 && !existed(path);
+}
+
+bool FleetChanges::is_hidden(const std::string& path) const {
+  const auto is_dotted = [](const std::filesystem::path& part) { return part != "." && part.string().starts_with('.'); };
+  const auto shows_it = [&](const std::string& operand) {
+    const std::filesystem::path inside = std::filesystem::path(path).lexically_relative(usual_path(operand));
+    return !inside.empty() && std::none_of(inside.begin(), inside.end(), is_dotted);
+  };
+  const std::filesystem::path whole = path;
+  const auto hides = [&](const std::filesystem::path& part) { return part != ".." && is_dotted(part); };
+  return std::any_of(whole.begin(), whole.end(), hides) && std::ranges::none_of(operands_, shows_it);
+}
+
+std::vector<std::string> FleetChanges::earlier_cluster(const ClusterFiles& files) const {
+  const std::string& path = files.first();
   auto text = read_earlier(path, most_import_bytes);
   if (!text) return {};
   Inputs inputs{.scenario = {path, std::move(*text)}, .folder = std::filesystem::path(path).parent_path().string()};
   if (form_of(inputs.scenario, embedded_catalogs()) == Form::kafka) return {};  // In a folder, only a scenario joins such files.
   inputs.reader = [this](const std::string& file, std::size_t limit) { return read_earlier(file, limit); };
   const auto list = [this](const std::string& folder) { return git_ ? git_->list(folder) : access_to_disk().list(path_in_old_folder(folder)); };
-  const auto source = with_basis(std::move(inputs), {}, embedded_catalogs(), list).and_then([](Inputs whole) { return Source::of(std::move(whole)); });
+  const auto source =
+      with_basis(std::move(inputs), {}, embedded_catalogs(), list, files.others()).and_then([](Inputs whole) { return Source::of(std::move(whole)); });
   return source ? files_of(*source) : std::vector<std::string>();
 }
 

@@ -1,6 +1,7 @@
 // Which files below the operands differ from those of --base, or from those of the first of two folders.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "scenarios/cli/commands/git_revision.hpp"
 #include "scenarios/cli/options/arguments.hpp"
+#include "scenarios/import/cluster_files.hpp"
 #include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios {
@@ -27,8 +29,10 @@ class FleetChanges {
   static std::optional<std::string> todays_text(const std::string& path);
   std::string todays_path(const std::string& earlier) const;
   bool existed(const std::string& path) const;
-  // The files of the cluster that this file described. Empty if it described none.
-  std::vector<std::string> earlier_cluster(const std::string& path) const;
+  bool is_ignored(const std::string& path) const;  // Whether git leaves out this file of today.
+  bool is_hidden(const std::string& path) const;   // Whether the search for clusters leaves it out.
+  // These files and all that they referred to, if they described a cluster. Otherwise it is empty.
+  std::vector<std::string> earlier_cluster(const ClusterFiles& files) const;
 
  private:
   Result<std::string> read_earlier(const std::string& path, std::size_t limit) const;
@@ -38,6 +42,7 @@ class FleetChanges {
   std::string old_folder_;
   std::vector<std::string> operands_;
   std::set<std::string> paths_;
+  mutable std::map<std::string, std::vector<std::string>> earlier_names_;  // Git's answers, by directory.
 };
 
 std::vector<std::string> files_of(const Source& source);  // The scenario, and all files that it refers to.

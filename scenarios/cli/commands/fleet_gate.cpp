@@ -12,6 +12,7 @@
 #include "scenarios/cli/commands/compared.hpp"
 #include "scenarios/cli/commands/fleet_changes.hpp"
 #include "scenarios/cli/commands/fleet_moves.hpp"
+#include "scenarios/cli/commands/fleet_pairs.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
@@ -41,13 +42,32 @@ std::vector<std::string> contents_of(const Source& source) {
   return texts;
 }
 
-std::set<std::string> todays_clusters(Arguments arguments, const FleetChanges& changes) {
-  arguments.operands = changes.operands();
-  const BatchFiles found = find_batch_files(arguments);
-  std::set<std::string> paths(found.skipped_clusters.begin(), found.skipped_clusters.end());
+template <class Change>
+ClusterFiles with_paths(ClusterFiles files, const Change& change) {
+  for (std::string& path : files.paths) path = change(path);
+  return files;
+}
+
+// They are sorted by their first files. A file that git ignores has no earlier version, and is no change.
+std::vector<ClusterFiles> todays_clusters(const BatchFiles& found, const FleetChanges& changes) {
+  std::vector<ClusterFiles> all = found.skipped_clusters;
   for (const BatchFile& file : found.files)
-    if (!is_present_folder(file.path)) paths.insert(file.path);  // A folder may have lost its last cluster.
-  return paths;
+    if (!is_present_folder(file.path)) all.push_back(file.cluster);  // A folder may have lost its last cluster.
+  for (ClusterFiles& files : all) {
+    const auto is_ignored = [&](const std::string& path) { return changes.is_ignored(FleetChanges::usual_path(path)); };
+    const auto further = files.paths.begin() + static_cast<std::ptrdiff_t>(files.server_files);
+    files.paths.erase(std::remove_if(further, files.paths.end(), is_ignored), files.paths.end());
+  }
+  std::ranges::sort(all, {}, &ClusterFiles::first);
+  return all;
+}
+
+std::vector<ClusterFiles> clusters_before(const BatchFiles& found, const FleetChanges& changes, const std::set<std::string>& changed) {
+  std::set<std::string> loose, named;
+  for (const std::string& path : found.manifests) loose.insert(FleetChanges::usual_path(path));
+  for (const std::string& path : found.named) named.insert(FleetChanges::usual_path(path));
+  std::erase_if(loose, [&](const std::string& path) { return changes.is_ignored(path); });
+  return earlier_clusters(changes, changed, loose, named);
 }
 
 std::set<std::string> without_outputs(const FleetChanges& changes, const Arguments& arguments) {
@@ -73,27 +93,31 @@ std::string replaced_input(const Arguments& arguments) {
 
 class FleetGate {
  public:
-  FleetGate(const Arguments& arguments, const FleetChanges& changes)
+  FleetGate(const Arguments& arguments, const FleetChanges& changes, const BatchFiles& found)
       : arguments_(arguments),
         changes_(changes),
         left_(without_outputs(changes, arguments)),
         moves_(moves_among(left_, changes)),
-        answer_(rules_of(arguments), {left_.begin(), left_.end()}) {}
+        answer_(rules_of(arguments), {left_.begin(), left_.end()}),
+        today_(todays_clusters(found, changes)),
+        earlier_(clusters_before(found, changes, left_)) {}
 
-  Exit add_cluster(const std::string& path) {
-    const std::string usual = FleetChanges::usual_path(path);
-    if (moves_.regrouped.contains(usual)) return Exit::fine;  // See add_other_files().
-    Arguments alone = arguments_;
-    alone.operands = {path};
-    alone.quiet = true;  // The answer names the warnings that are new.
-    Compared compared;
-    compared.shows_figures = false;
-    if (alone.base.empty()) alone.operands.insert(alone.operands.begin(), earlier_side(path, compared));
-    left_.erase(usual);
-    Exit exit = load_sides(alone, compared);
-    if (exit == Exit::fine) exit = add_loaded(path, alone, compared);
-    if (exit != Exit::fine) answer_.add_error(path);
-    return exit;
+  // Returns the first error.
+  Exit add_clusters() {
+    std::vector<ClusterFiles> usual = today_;
+    for (ClusterFiles& files : usual) files = with_paths(std::move(files), FleetChanges::usual_path);
+    const auto pairs = pair_clusters(earlier_, usual, moves_.renamed);
+    Exit error = Exit::fine;
+    for (std::size_t i = 0; i < today_.size(); ++i) {
+      const std::optional<std::size_t> pair = pairs[i];
+      const ClusterFiles before = pair ? earlier_[*pair] : ClusterFiles{{earlier_path(usual[i].first())}};
+      if (pair) accounted_.insert(before.first());
+      if (is_only_regrouped(before) && is_only_regrouped(usual[i]) && moves_.regrouped.contains(usual[i].first())) continue;
+      const Exit exit = add_cluster(before, today_[i]);
+      if (exit == Exit::interrupted) return exit;
+      if (error == Exit::fine) error = exit;
+    }
+    return error;
   }
 
   // Accounts for the changed files that belong to none of today's clusters.
@@ -102,12 +126,20 @@ class FleetGate {
     for (const std::string& path : moves_.regrouped)
       if (left_.erase(path) > 0 && is_present(path)) answer_.add_regrouped(path);
     std::set<std::string> deleted, referred_to;
-    for (const std::string& path : left_) {
-      const std::vector<std::string> files = changes_.earlier_cluster(path);
+    const auto add_if_deleted = [&](const ClusterFiles& cluster) {
+      const std::vector<std::string> files = changes_.earlier_cluster(cluster);
       // A scenario may be deleted while the file that it named stays a cluster.
-      if (std::ranges::any_of(files, [&](const std::string& file) { return clusters_.contains(file); })) continue;
-      for (const std::string& file : files) (file == path ? deleted : referred_to).insert(file);
+      if (std::ranges::any_of(files, [&](const std::string& file) { return clusters_.contains(file); })) return;
+      for (const std::string& file : files) (file == cluster.first() ? deleted : referred_to).insert(file);
+    };
+    std::set<std::string> single = left_;
+    for (const ClusterFiles& cluster : earlier_) {
+      for (const std::string& path : cluster.paths) single.erase(path);
+      if (!accounted_.contains(cluster.first()) && !is_only_regrouped(cluster)) add_if_deleted(cluster);
     }
+    for (const std::string& path : single) add_if_deleted({{path}});
+    left_.insert(deleted.begin(), deleted.end());  // The first file of a cluster may be unchanged.
+    left_.merge(files_of_unknown_owner());
     for (const auto& [now, earlier] : moves_.renamed)
       if (left_.contains(now) && left_.contains(earlier) && !deleted.contains(earlier) && changes_.earlier_text(earlier) == FleetChanges::todays_text(now))
         referred_to.insert({now, earlier});
@@ -123,22 +155,66 @@ class FleetGate {
   const FleetAnswer& answer() const { return answer_; }
 
  private:
-  // The operand for the first side if two folders are compared.
-  std::string earlier_side(const std::string& path, Compared& compared) {
-    const std::string usual = FleetChanges::usual_path(path);
-    const auto moved = moves_.renamed.find(usual);
-    const std::string earlier = moved == moves_.renamed.end() ? usual : moved->second;
-    compared.is_new = !changes_.existed(earlier);
-    if (compared.is_new) return path;
-    const std::string old_path = changes_.path_in_old_folder(earlier);
-    const auto loads = [&](const std::string& file) { return load(file, embedded_catalogs(), arguments_.settings, wanted_by(arguments_)); };
-    if (const auto before = loads(old_path); !before && before.error().exit == Exit::scenario_invalid && loads(path)) {
+  std::string earlier_path(const std::string& path) const {
+    const auto moved = moves_.renamed.find(path);
+    return moved == moves_.renamed.end() ? path : moved->second;
+  }
+
+  // Whether its files have at most exchanged resources with their neighbours.
+  bool is_only_regrouped(const ClusterFiles& files) const {
+    return std::ranges::all_of(files.paths,
+                               [&](const std::string& path) { return moves_.regrouped.contains(path) || !changes_.paths().contains(path); });
+  }
+
+  // These changed manifests were judged with their neighbours. They may instead belong to another cluster
+  // of their directory, such as one of Helm values, which does not read them.
+  std::set<std::string> files_of_unknown_owner() const {
+    std::set<std::string> paths;
+    for (const std::vector<ClusterFiles>* side : {&earlier_, &today_})
+      for (const ClusterFiles& cluster : *side)
+        for (const std::string& unassigned : cluster.unassigned) {
+          const std::string path = FleetChanges::usual_path(unassigned);
+          const bool is_changed = changes_.paths().contains(path) && !moves_.regrouped.contains(path);
+          if (is_changed && mixed_directories_.contains(std::filesystem::path(path).parent_path())) paths.insert(path);
+        }
+    return paths;
+  }
+
+  Exit add_cluster(const ClusterFiles& before, const ClusterFiles& now) {
+    const std::string& path = now.first();
+    Arguments alone = arguments_;
+    alone.operands = {path};
+    alone.quiet = true;  // The answer names the warnings that are new.
+    Compared compared;
+    compared.shows_figures = false;
+    const ClusterFiles usual = with_paths(now, FleetChanges::usual_path);
+    // Git finds the earlier name of a single file itself.
+    const bool is_same_file = before.others().empty() && before.first() == earlier_path(usual.first());
+    compared.files = {alone.base.empty() ? earlier_side(before, now, compared) : is_same_file ? ClusterFiles{{path}} : before, now};
+    if (alone.base.empty()) alone.operands.insert(alone.operands.begin(), compared.files.front().first());
+    for (const std::string& file : usual.paths) left_.erase(file);
+    accounted_.insert(usual.with_servers().begin(), usual.with_servers().end());
+    Exit exit = load_sides(alone, compared);
+    if (exit == Exit::fine) exit = add_loaded(usual, alone, compared);
+    if (exit != Exit::fine) answer_.add_error(path);
+    return exit;
+  }
+
+  // The files of the first side if two folders are compared.
+  ClusterFiles earlier_side(const ClusterFiles& before, const ClusterFiles& now, Compared& compared) {
+    compared.is_new = !changes_.existed(before.first());
+    if (compared.is_new) return now;
+    ClusterFiles old = with_paths(before, [&](const std::string& path) { return changes_.path_in_old_folder(path); });
+    const auto loads = [&](const ClusterFiles& files) {
+      return load(files.first(), embedded_catalogs(), arguments_.settings, wanted_by(arguments_), {}, {}, files.others());
+    };
+    if (const auto loaded = loads(old); !loaded && loaded.error().exit == Exit::scenario_invalid && loads(now)) {
       compared.is_new = true;
       compared.notes.emplace_back(repaired_note);
-      return path;
+      return now;
     }
-    compared.has_moved = std::filesystem::path(earlier).parent_path() != std::filesystem::path(usual).parent_path();
-    return old_path;
+    compared.has_moved = std::filesystem::path(before.first()).parent_path() != std::filesystem::path(FleetChanges::usual_path(now.first())).parent_path();
+    return old;
   }
 
   void add_stray_file(const std::string& path) {
@@ -155,7 +231,8 @@ class FleetGate {
     answer_.add_stray_file(path, action, FileChange::Status::may_matter, "to have it compared, name it under 'from:' in the scenario of its cluster");
   }
 
-  Exit add_loaded(const std::string& path, const Arguments& alone, Compared& compared) {
+  Exit add_loaded(const ClusterFiles& now, const Arguments& alone, Compared& compared) {
+    const std::string& path = alone.operands.back();
     if (!compared.all.front().source || !compared.all.back().source) return Exit::usage;
     const Source &base = *compared.all.front().source, &head = *compared.all.back().source;
     std::vector<std::string> earlier = files_of(base);
@@ -163,9 +240,16 @@ class FleetGate {
     const std::vector<std::string> today = files_of(head);
     for (const std::string& file : earlier) left_.erase(file);
     for (const std::string& file : today) left_.erase(file);
-    clusters_.insert(today.front());
+    if (now.servers.empty())
+      for (const std::string& file : today) mixed_directories_.insert(std::filesystem::path(file).parent_path());
+    if (!compared.is_new) accounted_.insert(earlier.begin(), earlier.end());
+    clusters_.insert(now.with_servers().begin(), now.with_servers().end());
     if (compared.is_new && compared.notes.empty() && alone.base.empty())
       std::ranges::copy_if(today, std::back_inserter(compared.adopted), [&](const std::string& file) { return changes_.existed(file); });
+    // A new cluster does not name the manifests that lie next to it.
+    std::erase_if(compared.adopted, [&](const std::string& file) {
+      return std::ranges::count(std::span(now.paths).subspan(now.server_files), FleetChanges::usual_path(file)) > 0;
+    });
     if (!compared.is_new && earlier == today && contents_of(base) == contents_of(head)) {
       answer_.add_unchanged(path);
       return Exit::fine;
@@ -181,7 +265,11 @@ class FleetGate {
   std::set<std::string> left_;  // The changed files that nothing has accounted for yet.
   FleetMoves moves_;
   FleetAnswer answer_;
-  std::set<std::string> clusters_;
+  std::vector<ClusterFiles> today_;                    // Their paths are spelled like the operands.
+  std::vector<ClusterFiles> earlier_;                  // Only those of manifests that no file names.
+  std::set<std::string> clusters_;                     // The files that declare today's clusters.
+  std::set<std::string> accounted_;                    // An earlier cluster whose first file is among these is not deleted.
+  std::set<std::filesystem::path> mixed_directories_;  // They have files of a cluster that is not made of loose manifests.
 };
 
 }  // namespace
@@ -208,13 +296,11 @@ Exit gate_fleet(const Arguments& arguments) {
     log_errors(changes.error());
     return Exit::input_or_output;
   }
-  FleetGate fleet(arguments, *changes);
-  Exit error = Exit::fine;
-  for (const std::string& path : todays_clusters(arguments, *changes)) {
-    const Exit exit = fleet.add_cluster(path);
-    if (exit == Exit::interrupted) return exit;
-    if (error == Exit::fine) error = exit;
-  }
+  Arguments search = arguments;
+  search.operands = changes->operands();
+  FleetGate fleet(arguments, *changes, find_batch_files(search));
+  const Exit error = fleet.add_clusters();
+  if (error == Exit::interrupted) return error;
   fleet.add_other_files();
   if (fleet.answer().is_empty()) {
     log_error("no cluster was found: give a folder with scenarios, or with files that 'nines import' reads");

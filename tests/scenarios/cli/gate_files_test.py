@@ -245,10 +245,15 @@ class Fleet(Folder):
         self.assertEqual(self.fleet(7, "--enforce"), {"fleet/kustomization.yaml": ("added", "undecided")})
 
     def test_a_file_of_no_cluster_may_matter(self):
-        self.write({"fleet/policy.yaml": resource("NetworkPolicy", "{podSelector: {}}")})
+        self.write({"fleet/network/policy.yaml": resource("NetworkPolicy", "{podSelector: {}}")})
         self.fleet(0)
         self.assertNotIn("no less safe", self.said)
-        self.assertEqual(self.fleet(7, "--enforce"), {"fleet/policy.yaml": ("added", "undecided")})
+        self.assertEqual(self.fleet(7, "--enforce"), {"fleet/network/policy.yaml": ("added", "undecided")})
+        self.fleet(0, "--enforce", *self.proposed())
+
+    def test_a_manifest_next_to_a_cluster_is_a_part_of_it(self):
+        self.write({"fleet/policy.yaml": resource("NetworkPolicy", "{podSelector: {}}")})
+        self.assertEqual(self.fleet(7, "--enforce"), {"fleet/keys.yaml": ("changed", "undecided")})
         self.fleet(0, "--enforce", *self.proposed())
 
     def test_a_bad_file_does_not_pass(self):
@@ -298,8 +303,8 @@ class Fleet(Folder):
     def test_documentation_and_other_applications_stop_nothing(self):
         self.write({"fleet/README.MD": "Ours", "fleet/docs/.gitkeep": "", "fleet/docs/plan.png": "PNG", "fleet/empty.yaml": ""})
         self.assertEqual(self.fleet(0, "--enforce"), {})
-        self.write({"fleet/route.yaml": resource("Ingress", "{}")})
-        self.assertEqual(self.fleet(0, "--enforce"), {"fleet/route.yaml": ("added", "passed")})
+        self.write({"fleet/network/route.yaml": resource("Ingress", "{}")})
+        self.assertEqual(self.fleet(0, "--enforce"), {"fleet/network/route.yaml": ("added", "passed")})
         self.fleet(7, *EVERY_CHANGE)
 
     def test_a_change_at_the_end_of_a_huge_file_is_seen(self):
