@@ -208,6 +208,7 @@ haveAreas:
            /kafkanodepool, /rabbitmqcluster, /redpanda, /etcdcluster]
     except: ["/compose/services/#/user",   # The owner of the files.
              "/redpanda/*/tls", /values/global/tls,   # The brokers use these certificates themselves.
+             /values/orchestration/contextpath,   # It moves the brokers' readiness probe.
              /values/optimize/enabled]   # It switches an exporter on.
 
 # A key with one of these words is minor, unless it also contains one of `subjectWords`, or its resource's name one of `subjectResources`.

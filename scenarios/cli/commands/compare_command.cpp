@@ -269,7 +269,7 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   GateRules rules = rules_of(arguments);
   rules.has_real_paths = rules.has_real_paths || has_moved;
   const bool is_automatic = arguments.method == Method::automatic || (rules.policy && !arguments.method);
-  const auto request = [&] { return request_of(arguments, is_automatic ? quickest_method(all) : Request::Method::simulate); };
+  const auto request = [&] { return request_of(arguments, is_automatic ? quickest_method(compared.all) : Request::Method::simulate); };
   std::optional<Gated> unevaluated = arguments.gate && !(shows_figures && prints_figures(arguments)) ? gate_of_same_model(all, rules) : std::nullopt;
   if (unevaluated)
     gated = std::move(*unevaluated);

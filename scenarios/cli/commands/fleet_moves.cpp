@@ -6,6 +6,8 @@
 #include <optional>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/kubernetes/programs.hpp"
 #include "scenarios/text/files.hpp"
@@ -29,7 +31,7 @@ std::optional<Resources> resources_in(const std::string& path, const std::option
   for (const Node& one : *documents) {
     const std::string kind = text_below(one, {"kind"}), name = text_below(one, {"metadata", "name"});
     if (kind.empty() || name.empty() || kind == "Scenario") return std::nullopt;
-    all.emplace(kind + ' ' + text_below(one, {"metadata", "namespace"}) + ' ' + name, one.written());
+    all.emplace(fmt::format("{} {} {}", kind, text_below(one, {"metadata", "namespace"}), name), one.written());
   }
   return all;
 }
@@ -59,7 +61,7 @@ std::set<std::string> regrouped_among(const std::vector<MovedFile>& files) {
     if (!before || !after) continue;
     FileGroup own{{file.path}, std::move(*before), std::move(*after)};
     std::vector<FileGroup>& groups = by_folder[std::filesystem::path(file.path).parent_path()];
-    const auto linked = std::ranges::partition(groups, [&](const FileGroup& other) { return !own.shares_resource_with(other); }).begin();
+    const auto linked = std::partition(groups.begin(), groups.end(), [&](const FileGroup& other) { return !own.shares_resource_with(other); });
     for (auto other = linked; other != groups.end(); ++other) {
       own.paths.merge(other->paths);
       own.before.merge(other->before);

@@ -25,7 +25,7 @@ BASES = {
 }
 # Rendered keys of logins, of the web applications, and of labels that select nothing.
 HARMLESS = re.compile(r"/camunda/(security|identity|license|mcp|console|modeler|hub)/|CAMUNDA_(SECURITY|IDENTITY|LICENSE)|OIDC|/(ingress|servlet)/|"
-                      r"Probe/httpGet/path/|LICENSE_KEY|CLIENT_SECRET|/camunda/(operate|tasklist)/(identity|zeebe)/|"
+                      r"LICENSE_KEY|CLIENT_SECRET|/camunda/(operate|tasklist)/(identity|zeebe)/|"
                       r"multi-?tenancy|context-?path|base-?path|/checksum/|^[^/]*/metadata/(labels|annotations)/|imagePull|/profiles/", re.IGNORECASE)
 OF_BROKERS = re.compile(r"(orchestration|zeebe|elasticsearch)/(?!security|ingress|profiles|contextPath|multitenancy)")
 
