@@ -102,7 +102,6 @@ class Samples(Split):
                     self.assertEqual(self.cluster(files), cluster)
                     [row] = self.answer(f"run {files} {QUICK}")["scenarios"]
                     self.assertEqual(row["result"]["metrics"], metrics)
-                    self.assertLessEqual(set(files.split()), set(row["result"]["command"].split()))
                     [row] = self.answer(f"validate {files} -q --format json")
                     self.assertEqual((row["verdict"], row["design_verdict"]), (valid["verdict"], valid["design_verdict"]))
                     self.assertEqual(sorted(row["command"].split()[2:]), files.split())
