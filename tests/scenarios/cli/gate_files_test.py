@@ -98,12 +98,12 @@ class Differences(Folder):
   topology: {regions: [{name: us-east-1, zones: [a, b, c]}],
              nodePools: {brokers: {zones: us-east-1/*, nodes: 3, type: m6i.large, disk: {type: gp3, size: 100Gi}}}},
   cluster: {profile: kafka-4, brokers: 3, partitions: 3, replication: 3, load: {throughput: 100KB/s}, footprint: {retention: 2days}}}"""
-        self.change(0, bus, bus.replace("2days", "4days"), "--enforce")
-        command = [os.environ["NINES"], "compare", "old.yaml", "new.yaml", "--policy", "safety", "--enforce"]
+        self.write({"old.yaml": bus} | {f"{days}.yaml": bus.replace("2days", f"{days}days") for days in (1, 4, 40)})
+        command = [os.environ["NINES"], "compare", "old.yaml", "4.yaml", "--policy", "safety", "--enforce"]
         text = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=True).stdout
         self.assertRegex(text, "Longer retention .* fills no disk")
-        self.change(5, bus, bus.replace("2days", "40days"), "--enforce")
-        self.change(5, bus, bus.replace("2days", "1day"), "--enforce")
+        for code, name in ((0, "4.yaml"), (5, "40.yaml"), (5, "1.yaml")):
+            self.gate(code, "old.yaml", name, "--enforce", "--replications", "100")
 
     def test_a_change_does_not_hide_behind_one_that_is_read_or_inert(self):
         for old, new in (("=1000", "=1100 --listen-peer-urls=x"), ("info", "debug && rm -r /data"),
