@@ -5,6 +5,9 @@
 #include <iterator>
 #include <utility>
 
+#include <boost/algorithm/string/erase.hpp>
+#include <boost/algorithm/string/split.hpp>
+
 #include "scenarios/import/kafka/cluster.hpp"
 #include "scenarios/import/kafka/plain_files.hpp"
 #include "scenarios/import/products/table.hpp"
@@ -163,12 +166,25 @@ FileOfForm with_form(const SourceFile& file, const Catalogs& catalogs, AliasBudg
   return read;
 }
 
+// Joins each of the longest lines with the next one, as if a terminal had wrapped them.
+std::string without_wrapping(const std::string& text) {
+  std::vector<std::string> lines;
+  boost::algorithm::split(lines, boost::algorithm::erase_all_copy(text, "\r"), [](char c) { return c == '\n'; });
+  const std::size_t width = std::ranges::max(lines, {}, &std::string::size).size();
+  std::string joined;
+  for (const std::string& line : lines) joined += line.size() == width ? line : line + '\n';
+  return joined;
+}
+
 Errors why_not_read(const FileOfForm& read, const Catalogs& catalogs) {
   const Place start{read.file->name, 1, 1};
   if (read.form == Form::nines) return {{start, "this is a file of nines, so there is nothing to import; 'nines run' reads a scenario"}};
   if (is_log(read.file->text)) return {{start, "this is a log of incidents, not a deployment; 'nines fit' reads it"}};
   if (describes_deployment(form_of({start.file, without_line_prefixes(as_utf8(read.file->text))}, catalogs)))
     return {{start, "each line begins with the prefix of a log, such as a time or the name of a service; remove it"}};
+  if (!read.file->text.empty() && read.file->text.size() <= most_neighbour_bytes && read.documents &&
+      describes_deployment(form_of({start.file, without_wrapping(as_utf8(read.file->text))}, catalogs)))
+    return {{start, "the lines of this file are wrapped, as in a copy from a terminal; give the original file"}};
   if (as_utf8(read.file->text).find_first_not_of(" \t\r\n") == std::string::npos) return {{{read.file->name, 0, 0}, "the file is empty"}};
   if (std::filesystem::path(read.file->name).filename() == ".env") return {{start, "give only the Compose file; it finds the .env next to it"}};
   if (!read.documents && basename_of(start.file).starts_with("helmfile") && read.file->text.find("{{") != std::string::npos)

@@ -85,7 +85,7 @@ Result<std::vector<Property>> read_properties(std::string_view text, const std::
     auto plain_key = unescaped(key), plain_value = unescaped(value);
     if (!plain_key || !plain_value)
       return fail(Place{file, next.line, 1}, R"(Java refuses this file, because \u needs four hexadecimal digits. Write \\ for a backslash)");
-    all.push_back({std::move(*plain_key), std::move(*plain_value), next.line, next.indentation});
+    all.push_back({std::move(*plain_key), std::move(*plain_value), next.line, next.indentation, key.size() == entry.size()});
     entry.clear();
   }
   return all;

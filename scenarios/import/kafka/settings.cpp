@@ -165,11 +165,11 @@ void KafkaSettingsReader::note_others(const SeenProgram& broker) {
     }
     // A key that is no name of a setting may be the rest of a password, or of a line that was wrapped.
     for (const Property& one : *all)
-      if (is_name_of_setting(one.key))
+      if (is_name_of_setting(one.key) && !one.is_bare)
         consider(one.key, one.value, place_of(one.line));
-      else if (!one.key.empty())
+      else if (!one.key.empty() || !one.value.empty())
         note({"a line of server.properties", one.key + '=' + one.value, place_of(one.line),
-              "Kafka has no setting of that name; if it continues the line above, join them"});
+              "it sets nothing in Kafka; if it continues the line above, join them"});
   }
 }
 

@@ -151,7 +151,12 @@ void BrokerProperties::add_lines(const Node& text, const Place& block, const std
     const Error& error = all.error().front();
     return add({PropertySource::file, "", "", place_of(error.place.line), from, origin_of(text, from), error.what});
   }
-  for (const Property& one : *all) add_value(PropertySource::file, one.key, scalar_at(one.value, place_of(one.line)), from);
+  for (const Property& one : *all)
+    if (one.is_bare)
+      add({PropertySource::file, "", "", place_of(one.line), from.empty() ? "a line" : from, origin_of(text, from),
+           "it sets nothing; if it continues the line above, join them"});
+    else
+      add_value(PropertySource::file, one.key, scalar_at(one.value, place_of(one.line)), from);
 }
 
 void BrokerProperties::add_text(PropertySource source, const Node& text, const std::string& from) {

@@ -77,9 +77,10 @@ TEST(KafkaControllers, AreAskedForIfTheFilesLackThem) {
 }
 
 Imported composed(const std::string& image, const std::string& more) {
+  constexpr const char* voters = "KAFKA_CONTROLLER_QUORUM_VOTERS: '1@a:9093, 2@b:9093, 3@c:9093'";
   std::string text = "services:\n";
   for (const char* name : {"a", "b", "c"})
-    text += fmt::format("  {}: {{image: '{}', environment: {{KAFKA_PROCESS_ROLES: 'broker, controller', {}}}}}\n", name, image, more);
+    text += fmt::format("  {}: {{image: '{}', environment: {{KAFKA_PROCESS_ROLES: 'broker, controller', {}, {}}}}}\n", name, image, voters, more);
   return import_files({{"compose.yaml", text}}, {.profile = "kafka-4"});
 }
 
