@@ -59,18 +59,20 @@ LinePattern absolute_path() {
 // The paths in these files lead into a container, a chroot, a YAML document or an HDF5 file, so they are the same on every machine.
 const std::vector<std::string> with_inner_paths = {
     "scenarios/catalog/changes/gate.yaml",
-    "scenarios/compare/files/raw_differences.hpp",
+    "scenarios/compare/files",
     "scenarios/import/products",
     "tests/consumer/portable_test.sh",
     "tests/consumer/released_archive.sh",
     "tests/fuzz/forms/products",
     "tests/house/bare_machine.sh",
     "tests/real/kustomize_parity_test.py",
+    "tests/real/properties",
     "tests/released",
     "tests/scenarios/cli/product_rules_test.py",
     "tests/scenarios/compare/store_steps_test.cpp",
     "tests/scenarios/import/facts_test.py",
     "tests/scenarios/import/gitops_test.py",
+    "tests/scenarios/import/split_files_test.py",
     "tests/scenarios/import/stored_data_test.py",
 };
 

@@ -193,7 +193,10 @@ unrelated:
            "*securitycontext/privileged"]
     why: it changes the container's privileges, but neither its user nor its files
   - keys: ["/compose/services/#/healthcheck", "/compose/services/#/dependson"]
+    except: ["*/dependson/*condition"]   # A condition that is never met keeps the brokers from starting.
     why: it changes only the order in which Compose starts the services
+  - keys: ["*/env/tz", "*/environment/tz", "/compose/services/#/logging"]
+    why: it changes only the messages that the program logs
   # Operators, meshes, autoscalers and the tools of GitOps and backups act on theirs.
   - keys: ["*/metadata/annotations", "*/podannotations", "*/template/metadata/labels", "*/pod/metadata/labels", "*/podlabels"]
     except: ["*strimzi*", "*annotations/*rabbitmq*", "*annotations/*redpanda*", "*istio*", "*linkerd*", "*cilium*", "*/*cni*", "*consul*",
@@ -216,7 +219,7 @@ otherAreas:
   - words: [auth, authentication, authorization, authorizations, security, oidc, oauth, oauth2, ldap, saml, jwt, jwks, login, user, users, username,
             password, passwords, pass, creds, credentials, permissions, acl, acls, account, accounts, license, multitenancy, cors, csrf]
     why: it concerns logins, users or permissions
-  - words: [tls, ssl, cert, certs, certificate, certificates, ca, cacert, cipher, key file]
+  - words: [tls, ssl, cert, certs, certificate, certificates, ca, cacert, key file]
     why: it concerns the certificates for clients
   - words: [ingress, context path, websocket, mqtt, stomp]
     why: it changes only how clients reach the cluster
@@ -227,6 +230,7 @@ otherAreas:
 
 subjectWords: [cluster, replica, peer, interbroker, internode, controller, quorum, raft, route, gossip, cookie, erlang, dist, partition, network,
                listener, sasl, jaas, superusers, sslclientauth, securityprotocol, systemaccount, serviceaccount, zookeeper,
+               authorizer, everyone, cipher, sslenabled, sslprotocol, sslendpoint, tlsmin, tlsmax, opts, jmxport, jmxremoteport,
                storage, store, persisten, disk, hostpath, emptydir, jetstream, backup, snapshot, retention, securitycontext,
                elasticsearch, opensearch, rdbms, database, datasource, exporter, importer, archiver,
                resources, affinity, selector, toleration, memory, limit, max, quota, thread, probe]

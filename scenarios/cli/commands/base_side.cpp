@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/cli/commands/git_revision.hpp"
+#include "scenarios/cli/batch/git_revision.hpp"
 #include "scenarios/import/from.hpp"
 #include "scenarios/schema/documents/from_document.hpp"
 #include "scenarios/text/files.hpp"

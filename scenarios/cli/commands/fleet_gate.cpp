@@ -10,9 +10,9 @@
 
 #include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/cli/commands/compared.hpp"
-#include "scenarios/cli/commands/fleet_changes.hpp"
-#include "scenarios/cli/commands/fleet_moves.hpp"
-#include "scenarios/cli/commands/fleet_pairs.hpp"
+#include "scenarios/cli/batch/fleet_changes.hpp"
+#include "scenarios/cli/batch/fleet_moves.hpp"
+#include "scenarios/cli/batch/fleet_pairs.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"

@@ -42,6 +42,9 @@ bool stays_within_limit(const RawDifference& one, const RawTree& after) {
 bool is_new_replicated_topic(const RawDifference& one, const RawTree& after) {
   if (!one.is_of_whole_part() || !one.was.empty() || rule_for(change_rules().hold_data, one.key) == nullptr)
     return false;
+  // Only the checks of its cluster can tell whether a topic of Kafka is weak, or redefines an existing one.
+  const auto is_kafka = [](const auto& part) { return part.first.starts_with("Kafka "); };
+  if (one.key.starts_with("/kafkatopic/") && std::ranges::none_of(after.children, is_kafka)) return false;
   const RawTree* spec = tree_below(one.find_in(after, one.steps.size() - 1), {"spec"});
   return std::ranges::any_of(std::array{"replicas", "replicationfactor"}, [&](const char* word) {
     const RawTree* copies = tree_below(spec, {word});

@@ -87,6 +87,17 @@ Result<void> check_roles(const Brokers& nodes, const ImportInputs& inputs) {
   return {};
 }
 
+void warn_of_ignored_variables(const SeenProgram& broker, Deployment& deployment) {
+  const auto& all = broker.configuration.variables;
+  const auto is_ignored = [&](const Node& one) {
+    return is_ignored_by_kafka_image(broker, text_below(one, {"name"}));
+  };
+  if (const auto first = std::ranges::find_if(all, is_ignored); first != all.end())
+    deployment.warnings.push_back({first->place,
+                                   "this image ignores variables that begin with KAFKA_CFG_, and so does the "
+                                   "scenario; leave out CFG_"});
+}
+
 // A start script in the image may set anything.
 void note_hidden_settings(const SeenProgram& broker, Deployment& deployment) {
   const Node* image = broker.container->find("image");
@@ -147,6 +158,8 @@ Result<void> read_all_topics(const SeenProgram& broker, const std::vector<SeenPr
     for (const WrittenTopic& topic : topics) declared.insert(topic.name.text);
     for (const WrittenTopic& topic : inputs.kafka->topics)
       if (!declared.contains(topic.name.text)) topics.push_back(topic);
+    deployment.warnings.insert(deployment.warnings.end(), inputs.kafka->warnings.begin(),
+                               inputs.kafka->warnings.end());
     deployment.unread.push_back(
         {"the brokers of each partition", {}, inputs.kafka->topics.front().name.place, {}, Bearing::small});
   } else {
@@ -315,6 +328,7 @@ Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>
   }
   read_age_of_kafka(first, deployment);
   read_stop_timeout(first, deployment);
+  warn_of_ignored_variables(first, deployment);
   note_controller_settings(first, inputs, deployment);
   if (inputs.kafka == nullptr || inputs.kafka->topics.empty()) note_hidden_settings(first, deployment);
   if (auto read = read_all_topics(first, programs, lists, inputs, deployment); !read) return read;

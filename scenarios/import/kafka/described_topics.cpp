@@ -73,16 +73,20 @@ Result<void> add_topic(const std::string& line, const Place& place, DescribedTop
   return {};
 }
 
-Result<void> add_partition(const std::string& line, const Place& place, DescribedTopics& all) {
+void add_partition(const std::string& line, const Place& place, DescribedTopics& all) {
   const std::string rest = after_label(line, "Replicas:", place).text;
-  if (!contains(rest, "Isr:"))
-    return fail(place, std::string("expected Replicas and Isr on this line") + give_it_unchanged);
-  for (std::string& id : kafka_list(rest.substr(0, rest.find("Isr:")))) all.brokers.insert(std::move(id));
-  return {};
+  const std::vector<std::string> ids = kafka_list(rest.substr(0, rest.find("Isr:")));
+  all.brokers.insert(ids.begin(), ids.end());
+  const bool is_weaker =
+      !ids.empty() && !all.topics.empty() && std::ssize(ids) < kafka_long(all.topics.back().replicas.text);
+  if (is_weaker && all.warnings.empty())
+    all.warnings.push_back(
+        {place,
+         "this partition has fewer replicas than its topic, and the scenario gives it those of its topic"});
 }
 
 // People also copy the shell's prompt, and the tool logs warnings between the topics.
-bool may_be_rest_of_topic(const std::string& line) {
+bool may_be_rest_of_line(const std::string& line) {
   const std::string text = kafka_string(line);
   const bool is_prompt = contains(text + ' ', "$ ") || contains(text + ' ', "# ");
   return !text.empty() && !is_prompt && !contains(text, "] WARN ");
@@ -92,15 +96,17 @@ bool may_be_rest_of_topic(const std::string& line) {
 
 bool is_topic_description(std::string_view text) {
   if (!contains(text, "PartitionCount:") && !contains(text, "TopicId:")) return false;
-  bool has_topic = false;
   for (const std::string& line : split_at(text, '\n')) {
-    // A manifest or a Compose file may quote such a line, as a script does that looks for it.
-    if (line.starts_with("apiVersion:") || line.starts_with("services:")) return false;
-    const std::string rest = after_label(line, "Topic:", {}).text;
-    has_topic = has_topic || (!kafka_string(line).starts_with('#') &&
-                              (contains(rest, "PartitionCount:") || contains(rest, "TopicId:")));
+    const std::string plain = kafka_string(line), rest = after_label(line, "Topic:", {}).text;
+    if (plain.starts_with('#')) continue;
+    if (contains(rest, "PartitionCount:") || contains(rest, "TopicId:"))
+      return line.find_first_of("\"'{") > line.find("Topic:");
+    // YAML may quote such a line below one of its keys.
+    const bool is_key = !contains(plain.substr(0, plain.find(':')), " ") &&
+                        (plain.ends_with(':') || plain.ends_with(": |") || plain.starts_with("apiVersion:"));
+    if (is_key) return false;
   }
-  return has_topic;
+  return false;
 }
 
 Result<DescribedTopics> read_described_topics(std::string_view text, const std::string& file) {
@@ -108,17 +114,19 @@ Result<DescribedTopics> read_described_topics(std::string_view text, const std::
       "PartitionCount:", "ReplicationFactor:", "Configs:", "Leader:"};
   DescribedTopics all;
   Place place{file, 0, 1};
-  bool follows_topic = false;
+  bool may_be_cut = false;  // The last line of a topic may have more that the import would read.
   for (const std::string& line : split_at(text, '\n')) {
     ++place.line;
     const bool has_topic = contains(line, "Topic:"), is_of_partition = contains(line, "Partition:");
     const bool has_label = std::ranges::any_of(labels, [&](auto label) { return contains(line, label); });
-    if (!has_topic && (has_label || (follows_topic && may_be_rest_of_topic(line))))
+    if (!has_topic && (has_label || (may_be_cut && may_be_rest_of_line(line))))
       return fail(place, std::string("this line belongs to no topic") + give_it_unchanged);
     if (!has_topic) continue;
-    follows_topic = !is_of_partition;
-    const auto added = is_of_partition ? add_partition(line, place, all) : add_topic(line, place, all);
-    if (!added) return fail(added.error());
+    may_be_cut = !is_of_partition || !contains(line, "Isr:");
+    if (is_of_partition)
+      add_partition(line, place, all);
+    else if (const auto added = add_topic(line, place, all); !added)
+      return fail(added.error());
   }
   return all;
 }

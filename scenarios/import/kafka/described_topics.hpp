@@ -15,6 +15,7 @@ bool is_topic_description(std::string_view text);
 struct DescribedTopics {
   std::vector<WrittenTopic> topics;
   std::set<std::string> brokers;  // The ids of those that hold replicas of these topics.
+  Errors warnings;
 };
 
 // It fails at the first line that was cut off, such as by the width of a terminal.

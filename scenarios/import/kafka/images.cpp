@@ -14,10 +14,12 @@ std::optional<std::string> kafka_release_of_vendor(const Image& image) {
   constexpr std::string_view mark = "-kafka-";
   if (const std::size_t at = image.tag.find(mark); at != std::string::npos)
     return image.tag.substr(at + mark.size());
-  if (!image.name.starts_with("cp-"))
-    return image.repository.find("strimzi") == std::string::npos ? std::nullopt
-                                                                 : std::optional(std::string());
+  if (image.repository.find("strimzi") != std::string::npos) return "";
   const std::vector<int> numbers = numbers_of_release(image.release);
+  if (!image.name.starts_with("cp-") && image.name.find("confluent") == std::string::npos) {
+    const bool is_before_kraft = numbers.size() >= 2 && numbers < std::vector{2, 8};
+    return is_before_kraft ? std::optional(std::string()) : std::nullopt;
+  }
   if (numbers.size() < 2 || numbers[0] < 6 || numbers[0] > 8) return "";
   return fmt::format("{}.{}", numbers[0] - 4, numbers[1] + (numbers[0] == 6 ? 6 : 0));
 }

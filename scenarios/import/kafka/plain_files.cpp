@@ -39,11 +39,10 @@ bool is_server_properties(const std::string& text) {
   if (!mentions("process.roles") && !mentions("zookeeper.connect") && !mentions("log.dirs")) return false;
   const auto all = read_properties(text);
   if (!all) return text.starts_with("process.roles") || mentions("\nprocess.roles") || mentions("\nlog.dirs");
-  const auto opens_block = [](const Property& one) {
-    const bool is_yaml_word = one.key.find('.') == std::string::npos && !one.key.empty();
-    return is_yaml_word && (one.value.size() <= 3 || one.key == "apiVersion" || one.key.front() == '{');
+  const auto is_yaml_word = [](const Property& one) {
+    return one.key.find('.') == std::string::npos && one.key != "listeners" && one.key != "port";
   };
-  const bool may_be_yaml = std::ranges::any_of(*all, opens_block);
+  const bool may_be_yaml = std::ranges::any_of(*all, is_yaml_word);
   return std::ranges::any_of(*all, [&](const Property& one) {
     return is_of_server(one.key) && (!may_be_yaml || one.indentation == 0);
   });
@@ -60,6 +59,7 @@ Result<void> PlainKafkaFiles::add(const SourceFile& file) {
   if (!described) return fail(std::move(described.error()));
   std::ranges::move(described->topics, std::back_inserter(topics));
   brokers.merge(described->brokers);
+  warnings.insert(warnings.end(), described->warnings.begin(), described->warnings.end());
   return {};
 }
 

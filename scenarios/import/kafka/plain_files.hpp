@@ -17,6 +17,7 @@ struct PlainKafkaFiles {
   std::vector<Node> servers;  // The text of each server.properties.
   std::vector<WrittenTopic> topics;
   std::set<std::string> brokers;  // The ids of those that hold replicas of these topics.
+  Errors warnings;
 
   bool empty() const { return servers.empty() && topics.empty(); }
   Result<void> add(const SourceFile& file);  // It must have one of the two forms.

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "scenarios/import/kafka/config_def.hpp"
-#include "scenarios/import/kafka/images.hpp"
 #include "scenarios/import/products/lookup.hpp"
 #include "scenarios/schema/kafka/names.hpp"
 #include "scenarios/text/properties.hpp"
@@ -145,14 +144,9 @@ void KafkaSettingsReader::note_others(const SeenProgram& broker) {
   const auto consider = [&](const std::string& name, const std::string& value, const Place& place) {
     if (!name.empty() && !is_read_elsewhere(name)) note({first_word(name), value, place, {}, Bearing::small});
   };
-  for (const Node& variable : broker.configuration.variables) {
-    const std::string written = text_below(variable, {"name"}), name = setting_of_variable(written);
-    if (is_read_elsewhere(name) && is_ignored_by_kafka_image(broker, written))
-      note({first_word(written), text_below(variable, {"value"}), variable.place,
-            "this image ignores it unless you leave out CFG_"});
-    else
-      consider(name, text_below(variable, {"value"}), variable.place);
-  }
+  for (const Node& variable : broker.configuration.variables)
+    consider(setting_of_variable(text_below(variable, {"name"})), text_below(variable, {"value"}),
+             variable.place);
   for (const Configuration::File& file : broker.configuration.files) {
     if (!file.path.ends_with("server.properties")) continue;
     const auto place_of = [&](int line) {

@@ -73,6 +73,10 @@ class TopicsReader {
     take_number(written.partitions, "partitions", most_topic_partitions, read.partitions, read.topic);
     take_number(written.replicas, "replicas", std::min(most_topic_replicas, deployment_.brokers.value),
                 read.replicas, read.topic);
+    if (!written.exists && read_whole(written.replicas.text) > deployment_.brokers.value)
+      deployment_.warnings.push_back(
+          {written.name.place,
+           "Kafka refuses the topic " + name + ", because it has more replicas than there are brokers"});
     if (name == "__transaction_state" || name == "__share_group_state") {
       settings_.note({"the topic " + name,
                       {},

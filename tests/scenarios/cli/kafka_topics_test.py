@@ -66,6 +66,9 @@ def described(cluster):
 def strimzi(cluster):
     storage = {"type": "persistent-claim", "size": "500Gi"}
     parts = [("Kafka", "bus", {"kafka": {"version": "4.1.0", "config": cluster["config"]}})]
+    if "remote.log.storage.system.enable" in cluster["config"]:
+        parts[0][2]["kafka"] = {"version": "4.1.0", "tieredStorage": {"type": "custom"}, "config": dict(cluster["config"])}
+        del parts[0][2]["kafka"]["config"]["remote.log.storage.system.enable"]
     parts += [("KafkaNodePool", name, {"replicas": count, "roles": roles.split(","), "storage": storage})
               for name, (roles, count) in cluster["pools"].items()]
     parts += [("KafkaTopic", f"t{n}", {"topicName": name, **topic})
@@ -159,6 +162,9 @@ class KafkaFiles(unittest.TestCase):
 
     def test_all_forms_have_tiered_topics(self):
         cluster = changed(drawn(2), "wide", **{"remote.storage.enable": "true", "local.retention.ms": HOUR_MS})
+        refused = self.imported(strimzi(cluster))["topics"]
+        self.assertNotIn("tiered", next(topic for topic in refused if topic["name"] == "wide"))
+        cluster["config"]["remote.log.storage.system.enable"] = "true"
         for form in FORMS:
             wide = next(topic for topic in self.imported(form(cluster))["topics"] if topic["name"] == "wide")
             self.assertEqual((wide["tiered"], wide["localRetention"]), (True, "3600000ms"))
@@ -217,15 +223,18 @@ class KafkaFiles(unittest.TestCase):
         files = {f"{n}.properties": f"process.roles=broker,controller\nnode.id: {n}\n  broker.rack r{n // 2}\n" for n in range(3)}
         self.assertIn("3 brokers in 2 zones", self.said("run", self.saved(files), *SHORT))
 
-    def test_a_file_means_the_data_unless_a_released_call_needs_the_controllers(self):
+    def test_files_mean_the_data_unless_the_call_or_the_scenario_fits_only_controllers(self):
         cluster = drawn(3)
         cluster["config"]["offsets.topic.replication.factor"] = 3
         cluster["topics"] = {"clicks": {"partitions": 9, "replicas": 3}, "ledger": {"partitions": 2, "replicas": 1}}
         scenario = self.saved(strimzi(cluster), profile=False)
         file = scenario.with_name("bus.yaml")
-        self.assertRegex(self.said("run", file, *SHORT), "11 partitions; weakest: topic ledger, 1 replica.*Topic ledger: with one")
+        for call in file, scenario:
+            self.assertRegex(self.said("run", call, *SHORT), "11 partitions; weakest: topic ledger, 1 replica.*Topic ledger: with one")
+        self.assertIn("profile: kafka-4", self.nines("import", file))
+        self.assertIn("profile: kafka-kraft-4", self.nines("import", file, "--profile", "kafka-kraft-4"))
         controllers = [file, "--set", "cluster.profile=kafka-kraft-4", *SHORT]
-        for call in [file, "--method", "exact"], [scenario, *SHORT], controllers:
+        for call in [file, "--method", "exact"], [scenario, "--set", "cluster.learners=1", "--set", "cluster.brokers=4", *SHORT], controllers:
             self.assertRegex(self.said("run", *call), "controllers only.*kafka-4.*stops topic ledger")
         whole, part = (json.loads(self.nines("run", *call, "--format", "json")) for call in ([file, *SHORT], controllers))
         self.assertEqual(set(part) - set(whole), set())

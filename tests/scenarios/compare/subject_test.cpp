@@ -113,6 +113,8 @@ TEST(GateSubject, AnUnknownChangeWithinTheSubjectMayMatter) {
   for (const auto& [text, old, now] : std::initializer_list<Edit>{
            {etcd, "[--data", "[--peer-client-cert-auth, --data"},
            {etcd, "[--data", "[--unheard-of=1, --data"},
+           {etcd, "[--data", "[--cipher-suites=a, --data"},
+           {etcd, "args:", "env: [{name: JMX_OPTS, value: -Xmx64m}]\n          args:"},
            {etcd, "{name: keys}", "{name: keys, annotations: {argocd.argoproj.io/sync-options: Replace=true}}"},
            {etcd, "{labels: {app: keys}}", "{labels: {app: keys}, annotations: {sidecar.istio.io/inject: a}}"},
            {etcd, R"("helper:1"})", R"("helper:1", volumeMounts: [{name: data, mountPath: /old}]})"},

@@ -39,7 +39,18 @@ TEST(KafkaFiles, PropertiesMayHaveAnySeparatorOfJavaAndContinuedLines) {
 TEST(KafkaFiles, AValueThatKafkaRefusesIsReported) {
   EXPECT_THAT(import_files({{"s.properties", with(server, "replicas=2", "replicas=2 # safe")}}).warnings, HasSubstr("s.properties:6:1: "));
   EXPECT_THAT(import_files({{"s.properties", with(server, "broker,controller", "[broker, controller]")}}).errors, HasSubstr("s.properties:1:1: "));
-  EXPECT_THAT(import_files({{"s.properties", with(server, "/var/lib", "C:\\users")}}).errors, HasSubstr("s.properties:4:1: Java refuses"));
+  EXPECT_THAT(import_files({{"s.properties", with(server, "/var/lib", "\\users")}}).errors, HasSubstr("s.properties:4:1: Java refuses"));
+}
+
+TEST(KafkaFiles, AreNotMistakenForHelmValuesThatQuoteThem) {
+  for (const char* values : {"orchestration: {clusterSize: '3', podAnnotations: {a: b,\n  log.dirs: /data}}\n",
+                             "orchestration:\n  clusterSize: '3'\n  podAnnotations:\n    a: |\n      Topic: a PartitionCount: 3\n"})
+    EXPECT_THAT(import_files({{"values.yaml", values}}).text, HasSubstr("profile: camunda")) << values;
+}
+
+TEST(KafkaFiles, APartitionWithFewerReplicasThanItsTopicIsNamed) {
+  const char* topics = "Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs:\n Topic: a Partition: 0 Leader: 2 Replicas: 2 Isr: 2\n";
+  EXPECT_THAT(import_files({{"s.properties", server}, {"t.txt", topics}}).warnings, HasSubstr("t.txt:2:1: this partition has fewer"));
 }
 
 constexpr const char* defaults = "min.insync.replicas=2\ndefault.replication.factor=3\nnum.partitions=6\n";
@@ -90,7 +101,9 @@ TEST(KafkaImages, HaveTheReleaseOfTheirVendorsNumbers) {
                                        {"confluentinc/cp-kafka:6.2.1", "2.8"},
                                        {"confluentinc/cp-kafka:latest", ""},
                                        {"quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", "3.9.0"},
-                                       {"quay.io/strimzi/kafka:0.45.0", ""}})
+                                       {"quay.io/strimzi/kafka:0.45.0", ""},
+                                       {"mirror/confluent-kafka:7.6.1", "3.6"},
+                                       {"own/kafka:1.4.2", ""}})
     EXPECT_EQ(kafka_release_of_vendor(image_of(image)), release) << image;
   EXPECT_EQ(kafka_release_of_vendor(image_of("apache/kafka:4.1.0")), std::nullopt);
 }
@@ -105,7 +118,7 @@ TEST(KafkaImages, RefuseWritesBelowTheMinimumBefore37) {
 TEST(KafkaImages, IgnoreTheVariablesOfAnotherImage) {
   const Imported imported = composed("apache/kafka:4.1.0", "KAFKA_CFG_DEFAULT_REPLICATION_FACTOR: 3");
   EXPECT_EQ(imported.scenario.clusters.at(0).replication, 1);
-  EXPECT_THAT(imported.warnings, HasSubstr("this image ignores it"));
+  EXPECT_THAT(imported.warnings, HasSubstr("this image ignores variables"));
   EXPECT_EQ(composed("bitnami/kafka:4.0.0", "KAFKA_CFG_DEFAULT_REPLICATION_FACTOR: 3").scenario.clusters.at(0).replication, 3);
 }
 

@@ -1,4 +1,8 @@
 - base: kafka
+  figures: obstacles
+  with: {cluster.inSync.minReplicas: 4}
+  changes: {cluster.inSync.capsMinimum: false}
+- base: kafka
   figures: run
   with: {script: [{at: 1h, fault: stop, on: broker-0, for: 10min}]}
   changes:

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/cli/commands/fleet_changes.hpp"
+#include "scenarios/cli/batch/fleet_changes.hpp"
 
 namespace nines::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/cli/commands/fleet_moves.hpp"
+#include "scenarios/cli/batch/fleet_moves.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -20,11 +20,11 @@ struct MovedFile {
   std::optional<std::string> before, after;
 };
 
-using Resources = std::multimap<std::string, std::string>;  // Their texts, by kind, namespace and name.
+using ResourceTexts = std::multimap<std::string, std::string>;  // Their texts, by kind, namespace and name.
 
 // Nothing if the file has anything but named resources of Kubernetes.
-std::optional<Resources> resources_in(const std::string& path, const std::optional<std::string>& text) {
-  Resources all;
+std::optional<ResourceTexts> resources_in(const std::string& path, const std::optional<std::string>& text) {
+  ResourceTexts all;
   if (!text || has_no_values({path, *text})) return all;
   const auto documents = read_documents({path, *text});
   if (!documents) return std::nullopt;
@@ -39,7 +39,7 @@ std::optional<Resources> resources_in(const std::string& path, const std::option
 // Files belong together if a resource of one was or is in the other.
 struct FileGroup {
   std::set<std::string> paths;
-  Resources before, after;
+  ResourceTexts before, after;
 
   bool shares_resource_with(const FileGroup& other) const {
     const auto is_there = [&](const auto& one) { return other.before.contains(one.first) || other.after.contains(one.first); };

@@ -1,4 +1,4 @@
-#include "scenarios/cli/commands/git_revision.hpp"
+#include "scenarios/cli/batch/git_revision.hpp"
 
 #include <algorithm>
 #include <array>

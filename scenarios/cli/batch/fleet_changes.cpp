@@ -1,4 +1,4 @@
-#include "scenarios/cli/commands/fleet_changes.hpp"
+#include "scenarios/cli/batch/fleet_changes.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/commands/fleet_changes.hpp"
+#include "scenarios/cli/batch/fleet_changes.hpp"
 #include "scenarios/import/cluster_files.hpp"
 
 namespace nines::scenarios {

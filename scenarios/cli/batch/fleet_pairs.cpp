@@ -1,4 +1,4 @@
-#include "scenarios/cli/commands/fleet_pairs.hpp"
+#include "scenarios/cli/batch/fleet_pairs.hpp"
 
 #include <algorithm>
 #include <filesystem>

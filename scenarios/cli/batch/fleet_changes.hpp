@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/cli/commands/git_revision.hpp"
+#include "scenarios/cli/batch/git_revision.hpp"
 #include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/import/cluster_files.hpp"
 #include "scenarios/run/source/source.hpp"
