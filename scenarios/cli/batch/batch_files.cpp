@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <map>
 #include <set>
 #include <system_error>
@@ -76,6 +77,36 @@ std::optional<SourceFile> manifest_at(const std::string& path) {
   const ReadWatch unwatched([](const std::string&) {});
   SourceFile file{path, read_text(path, most_import_bytes).value_or("")};
   return has_manifests(file, embedded_catalogs()) ? std::optional(std::move(file)) : std::nullopt;
+}
+
+bool has_only_config_maps_and_secrets(const std::string& path) {
+  std::error_code ignored;
+  if (path == "-" || !has_name_of_data(path) || !std::filesystem::is_regular_file(path, ignored)) return false;
+  const ReadWatch unwatched([](const std::string&) {});
+  const std::string text = read_text(path, most_import_bytes).value_or("");
+  if (text.find("ConfigMap") == std::string::npos && text.find("Secret") == std::string::npos) return false;
+  const auto documents = read_documents({path, text});
+  const auto holds_values = [](const Node& one) {
+    const Node* kind = one.find("kind");
+    return kind != nullptr && (kind->text == "ConfigMap" || kind->text == "Secret");
+  };
+  return documents && std::ranges::all_of(*documents, holds_values);
+}
+
+// A ConfigMap or Secret from which a release of Flux or the like takes its values is a part of that release.
+std::vector<std::string> without_values_of_releases(std::vector<std::string> operands) {
+  std::set<std::string> parts, used;
+  std::ranges::copy_if(operands, std::inserter(parts, parts.end()), has_only_config_maps_and_secrets);
+  if (parts.empty()) return operands;
+  for (const std::string& operand : operands) {
+    const bool may_be_release = !parts.contains(operand) && can_be_read_again(operand) && !manifest_at(operand);
+    const SharedBasis basis = may_be_release ? imported_cluster({{operand}}, {}) : nullptr;
+    if (basis == nullptr) continue;
+    for (const SourceFile& file : basis->files)
+      std::ranges::copy_if(parts, std::inserter(used, used.end()), [&](const std::string& part) { return is_same_file(part, file.name); });
+  }
+  std::erase_if(operands, [&](const std::string& operand) { return used.contains(operand); });
+  return operands;
 }
 
 FoundFile found_file(const std::string& path) {
@@ -277,7 +308,8 @@ bool has_name_of_data(const std::string& path) {
   return extension == ".yaml" || extension == ".yml" || extension == ".json";
 }
 
-std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& operands) {
+std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& given) {
+  const std::vector<std::string> operands = without_values_of_releases(given);
   std::vector<SourceFile> manifests;
   for (const std::string& operand : std::set(operands.begin(), operands.end()))
     if (auto manifest = manifest_at(operand)) manifests.push_back(std::move(*manifest));

@@ -48,7 +48,7 @@ struct BatchFiles {
 bool has_name_of_data(const std::string& path);
 
 // The operands in their order. Manifests that describe one cluster together become one entry.
-std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& operands);
+std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& given);
 
 // Logs the errors and warnings of each file.
 BatchFiles read_batch_files(const Arguments& arguments);

@@ -108,6 +108,20 @@ class Samples(Split):
                     for operands in "joined split", "split joined":
                         self.assertEqual(self.verdict(operands)[0], "passed")
 
+    def test_the_values_of_a_release_may_be_in_other_files(self):
+        documents = re.split(r"\n---\n|[\x00-\x08\x0c\x1c-\x1f]", (TESTS / "fuzz/forms/gitops/flux").read_text()[1:])
+        resources = [yaml.safe_load(text) for text in documents if text.strip()]
+        joined = self.spread("joined", resources)
+        metrics = self.answer(f"run {joined} {QUICK}")["metrics"]
+        for seed in range(3):
+            files = self.spread("split", resources, seed)
+            self.assertEqual(self.cluster(files), self.cluster(joined))
+            [row] = self.answer(f"run {files} {QUICK}")["scenarios"]
+            self.assertEqual(row["result"]["metrics"], metrics)
+            self.assertEqual([row["verdict"] for row in self.answer(f"validate {files} -q --format json")], ["valid"])
+            for operands in "joined split", "split joined":
+                self.assertEqual(self.verdict(operands)[0], "passed")
+
     def test_a_lost_resource_gets_the_verdict_of_the_joined_file(self):
         for name, resources in samples().items():
             for seed in SEEDS:
