@@ -66,6 +66,12 @@ struct OwnDiskPrice {
   cost::Money per_gib_month;
 };
 
+// The user's own price of a service. It is for one month, or for the unit in which the service is counted, such as a GiB.
+struct OwnServicePrice {
+  std::string name;  // The name in the price catalogue.
+  cost::Money price;
+};
+
 // How the networks of different regions are connected.
 enum class Interconnect : std::uint8_t { peering, transit_gateway };
 
@@ -84,6 +90,7 @@ struct Costs {
   TrafficRates traffic;
   Interconnect interconnect{};
   std::vector<OwnDiskPrice> disks{};  // They replace those of the price catalogue.
+  std::vector<OwnServicePrice> service_prices{};  // They replace those of the price catalogue.
 };
 
 }  // namespace nines::scenarios

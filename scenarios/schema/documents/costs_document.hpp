@@ -51,6 +51,10 @@ struct OwnDiskPriceDocument {
   Written<std::string> name;
   Written<cost::Money> per_gib;
 };
+struct OwnServicePriceDocument {
+  Written<std::string> name;
+  Written<cost::Money> price;
+};
 
 struct CostsDocument {
   Written<cost::Purchase> purchase;
@@ -66,6 +70,7 @@ struct CostsDocument {
   TrafficDocument traffic;
   Written<Interconnect> interconnect{};
   std::vector<OwnDiskPriceDocument> disks{};
+  std::vector<OwnServicePriceDocument> service_prices{};
 };
 template <>
 struct Table<CostsDocument> {
