@@ -116,6 +116,10 @@ struct ProfileEntry {
   failure::StartCosts start{};
   Footprint footprint{};
   std::shared_ptr<const Product> product{};  // Never null in a catalogue that was read.
+  // The profile as YAML, including all values that it inherits. An extension starts from this text. Null if the entry was not read from a file.
+  std::shared_ptr<const std::string> text{};
+  // The profiles that this one extends, the nearest first, as far as it inherits their service catalogues.
+  std::vector<std::string> services_from{};
 };
 
 struct Distances {
