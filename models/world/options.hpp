@@ -57,6 +57,9 @@ struct StartOptions {
   failure::Shift key_holders{};       // When people are there to unseal a process.
   double scan_s = 0;                  // After a crash, a broker reads the unflushed log of each of its replicas for so long.
   failure::Readiness readiness{};
+  // The next two make a snapshot endless. Only incidents set them; a run counts one snapshot and raises an alarm.
+  double probe_s = 0;             // A probe kills a broker that needs longer to open its state and receive a snapshot. 0: no probe does.
+  bool can_be_overtaken = false;  // A follower never catches up if the leader deletes the log behind its snapshot too soon.
 };
 
 // How a server comes back that its cluster has removed, if it cannot do that by itself: somebody deletes its data and joins it again.
