@@ -274,7 +274,7 @@ Canonical canonical(const std::vector<failure::Mode>& modes, const std::vector<f
 
 std::string content_of(const world::Options& options, const std::vector<failure::Mode>& modes) {
   const auto& [topology, brokers, clusters, own_modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas,
-               starts_balanced, member_steps, member_replacements] = options;
+               starts_balanced, member_steps, member_replacements, starts_with_preferred_leader] = options;
   static_cast<void>(own_modes);  // The others stand for them.
   WorldContent content;
   // Services move nothing in the world. Only these rules change what its record says of an outage.
@@ -282,6 +282,7 @@ std::string content_of(const world::Options& options, const std::vector<failure:
   content.add(topology, brokers, clusters, modes, script, trace != nullptr, failovers, restores, horizon, fidelity, keeps_links, starts_balanced);
   if (!last_replicas.empty()) content.add(last_replicas);
   content.add(member_steps, member_replacements);
+  if (starts_with_preferred_leader) content.add(starts_with_preferred_leader);
   if (trace) content.add(trace->faults(), trace->length(), trace->rotation());
   return content.take();
 }

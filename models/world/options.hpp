@@ -228,6 +228,8 @@ struct Options {
   bool starts_balanced{};                                // The run begins as if leaders had just been rebalanced, not in the stationary state.
   std::vector<MemberStep> member_steps{};                // In the order of time.
   std::vector<MemberReplacement> member_replacements{};  // At most one a cluster.
+  // With `starts_balanced`, a cluster with a single partition also begins with its preferred leader. If false, that leader is drawn.
+  bool starts_with_preferred_leader{};
 };
 
 // Whether something happens at times that the scenario names.

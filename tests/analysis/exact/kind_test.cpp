@@ -108,9 +108,9 @@ class Fields {
 TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   Fields fields;
   auto& [topology, brokers, clusters, modes, script, trace, failovers, restores, services, horizon, fidelity, keeps_links, last_replicas,
-         starts_balanced, member_steps, member_replacements] = fields.world;
+         starts_balanced, member_steps, member_replacements, starts_with_preferred_leader] = fields.world;
   static_cast<void>(services);  // It moves nothing in the world: tests/models/services.
-  fields.each(horizon, fidelity, keeps_links, starts_balanced);
+  fields.each(horizon, fidelity, keeps_links, starts_balanced, starts_with_preferred_leader);
   fields.by(script, [](auto& faults) { faults.push_back({.at = 1h, .mode = "stop", .on = {"cluster/0"}, .duration = 1h}); });
   fields.by(trace,
             [](auto& replay) { replay = std::make_shared<const failure::Trace>(std::vector<failure::RecordedFault>{}, 1h, failure::Rotation::none); });

@@ -28,7 +28,8 @@ raft::Member usual_leader(const Context& c, MemberSet candidates, const Stream& 
   raft::Member leader = highest_priority(c.group, candidates);
   if (!c.profile.priority_election) {
     // With a single partition, any leader is a balanced placement.
-    const bool starts_balanced = c.plan.options.starts_balanced && c.cluster().partitions.size() > 1;
+    const Options& options = c.plan.options;
+    const bool starts_balanced = options.starts_balanced && (c.cluster().partitions.size() > 1 || options.starts_with_preferred_leader);
     const bool is_rebalanced = c.profile.rebalance != raft::Rebalance::none && !has_loss(0);
     return starts_balanced || is_rebalanced ? leader : lost_in(0);
   }
