@@ -195,12 +195,12 @@ bool Reducer::ends_with_a_repair(const world::Outage& outage) const {
 }
 
 // Clients do not know what hit them; the partition's own outage at the time does.
-Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, const world::Record& record) const {
-  const auto later = std::upper_bound(record.outages.begin(), record.outages.end(), outage, [](const world::ClientOutage& mine, const world::Outage& other) {
+Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, std::span<const world::Outage> begun) const {
+  const auto later = std::upper_bound(begun.begin(), begun.end(), outage, [](const world::ClientOutage& mine, const world::Outage& other) {
     return std::tie(mine.partition, mine.end) < std::tie(other.partition, other.start);
   });
   Down down{outage.start, outage.end, outage.partition.value, world::no_mode, outage.end - outage.start > repairs_.client_election()};
-  for (auto behind = later; behind != record.outages.begin();) {
+  for (auto behind = later; behind != begun.begin();) {
     --behind;
     if (behind->partition != outage.partition || behind->end < outage.start) break;
     if (down.mode == world::no_mode) down.mode = behind->mode;
@@ -213,7 +213,7 @@ Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, const world
 }
 
 // Intervals that touch are joined: [a, b) and [b, c) are one episode.
-void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) const {
+void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) {
   episodes.clear();
   sort_by_start(downs);
   Instant end = long_ago;
@@ -391,7 +391,7 @@ std::span<const ClusterEpisodes> Reducer::reduce(const world::Record& record) {
     if (std::equal(own.begin(), own.end(), before.begin(), before.end(), is_alike)) {  // As in most years.
       for (ClusterEpisodes& cluster : clusters_) cluster.clients[zone] = cluster.clients[before.front().zone.index()];
     } else {
-      sort_out(own, [&](const world::ClientOutage& o) { return of_clients(o, record); });
+      sort_out(own, [&](const world::ClientOutage& o) { return of_clients(o, record.outages); });
       for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].clients[zone]);
     }
     before = own;

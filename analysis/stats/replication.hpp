@@ -104,6 +104,8 @@ class Reducer {
   explicit Reducer(const world::Options& options);
   // By cluster. The result lives until the next call.
   std::span<const ClusterEpisodes> reduce(const world::Record& record);
+  // The same, but only `down`, `blackout` and `quorum_loss` are set.
+  std::span<const ClusterEpisodes> reduce_downtime(const world::Record& record);
   const Layout& layout() const { return layout_; }
   const RepairTimes& repairs() const { return repairs_; }
 
@@ -119,14 +121,17 @@ class Reducer {
     std::uint32_t first = 0, end = 0;      // Its partitions, counted over all clusters.
     std::vector<std::uint32_t> stand_ins;  // The partitions whose outages a record has in place of these, each once.
   };
-  void join(std::vector<Down>& downs, std::vector<Episode>& episodes) const;
+  void join(std::vector<Down>& downs, std::vector<Episode>& episodes);
+  template <class List, class ToDown>
+  void sort_out(const List& list, Instant horizon, const ToDown& to_down);
+  void reduce_clients(const world::Record& record);
   void intersect(std::span<const Down> downs, std::uint32_t partitions, const Episode& episode, std::vector<Episode>& out);
   void intersect_all(std::size_t cluster, const std::vector<Episode>& episodes, std::vector<Episode>& out);
   void reduce_topics(std::size_t cluster, const world::Record& record);
   void subtract_quorum_losses(std::size_t cluster);
   void subtract_full_disks(const world::Lockout& full);
   bool ends_with_a_repair(const world::Outage& outage) const;
-  Down of_clients(const world::ClientOutage& outage, const world::Record& record) const;
+  Down of_clients(const world::ClientOutage& outage, std::span<const world::Outage> begun) const;
 
   Layout layout_;
   RepairTimes repairs_;
@@ -137,6 +142,8 @@ class Reducer {
   std::vector<Down> by_end_;                // Scratch.
   std::vector<Episode> all_lost_;           // Scratch.
   std::vector<std::vector<Topic>> topics_;  // By cluster.
+  std::vector<Down> merged_;                // Scratch.
+  std::vector<std::size_t> run_ends_;       // Scratch.
 };
 
 }  // namespace nines::analysis

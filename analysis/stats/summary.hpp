@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,6 +48,7 @@ class Summary {
 
   // In the order of the replications' indices: the fingerprints depend on it, and which replication a downtime is of. Sums do not.
   void add(const world::Record& record);
+  void add(const world::Record& record, std::span<const ClusterEpisodes> episodes);  // The same, if a Reducer has already reduced the record.
   // The replications that follow, of the same world: the same bits as if their records had been added here, however they were shared out.
   void merge(const Summary& later);
 

@@ -70,6 +70,7 @@ struct Gated {
   std::vector<std::string> to_confirm{};  // The words for --confirm that cover all changes that may matter.
   std::size_t confirmed = 0;              // How many checks and changes pass only because they are confirmed.
   std::vector<std::string> uncertain{};   // The labels of the checks that neither show harm nor rule it out.
+  std::size_t without_figures = 0;        // How many changed clusters the model cannot express. Only their settings were compared.
 };
 
 Gated gate(const Side& base, const Side& head, const GateRules& rules);

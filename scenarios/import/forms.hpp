@@ -45,6 +45,10 @@ std::optional<SourceFile> neighbour_on_disk(const std::string& file, const std::
 Result<Deployment> read_deployment(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs,
                                    const ReadNeighbour& read_neighbour = {});
 
+// Reads what a comparison of settings needs, for files that read_deployment() refuses at a limit of the model: the Helm values, the names of the
+// servers, their release, and the files that the given ones refer to. It fails if the files also have an error.
+Result<Deployment> read_outline(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs, const ReadNeighbour& read_neighbour);
+
 // Calls `read` so that Kafka's files stand for the whole cluster, unless the settings ask for the profile of its controllers. If only the
 // controllers can be read, a warning says why.
 Result<Deployment> with_kafka_data(ImportSettings settings, const std::function<Result<Deployment>(const ImportSettings&)>& read);

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -52,6 +53,8 @@ class Tally {
   void add(const world::Record& record);  // Records must be added in order of their replication index.
   // The same with the episodes of that replication. The figures use episodes only if every replication has them.
   void add(const world::Record& record, const analysis::EpisodeSums& episodes);
+  // The same, if a Reducer has already reduced the record to `outages`. They may be empty.
+  void add(const world::Record& record, const analysis::EpisodeSums& episodes, std::span<const analysis::ClusterEpisodes> outages);
   void merge(const Tally& later);  // `later` must hold the replications that follow, of the same scenario.
 
   std::string bytes() const;

@@ -59,6 +59,9 @@ struct Basis {
   Node values{};                        // The merged Helm values. They may hold secrets.
   std::vector<std::string> servers{};   // See Deployment.
   std::vector<Topic> topics{};          // See Deployment.
+  // Only for an outline, which describes files that the model cannot express. An outline has no `text` and no `stores`.
+  Errors limits{};        // Why the model cannot express the files.
+  std::string profile{};  // Its product knows the steps between releases. Empty if `release` is empty.
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 

@@ -20,6 +20,7 @@ struct Error {
   Place place;
   std::string what;      // One sentence: what is wrong and what would be right.
   int system_error = 0;  // The value of errno, if a call of the system failed.
+  bool is_limit = false;  // The input may be right, but the model cannot express it.
 };
 
 using Errors = std::vector<Error>;
@@ -28,6 +29,9 @@ template <class T>
 using Result = tl::expected<T, Errors>;
 
 inline tl::unexpected<Errors> fail(Place place, std::string what) { return tl::unexpected<Errors>(Errors{Error{std::move(place), std::move(what)}}); }
+inline tl::unexpected<Errors> fail_at_limit(Place place, std::string what) {
+  return tl::unexpected<Errors>(Errors{{.place = std::move(place), .what = std::move(what), .is_limit = true}});
+}
 inline tl::unexpected<Errors> fail(Errors errors) { return tl::unexpected<Errors>(std::move(errors)); }
 
 }  // namespace nines

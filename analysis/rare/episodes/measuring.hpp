@@ -20,6 +20,7 @@ class Measuring {
   void add_forced_losses(std::uint16_t mode, Instant from);
 
   Measured take() { return std::move(measured_); }
+  std::span<const ClusterEpisodes> outages() const { return clusters_; }  // All of the record.
   Instant last_end() const { return last_end_; }  // Of the outages that were measured.
 
  private:

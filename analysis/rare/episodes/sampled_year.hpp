@@ -32,6 +32,7 @@ struct SampledYear {
   world::Record record;  // The same as world::simulate() returns.
   Part plain;
   std::vector<Forced> episodes;
+  std::vector<ClusterEpisodes> outages{};  // What a Reducer makes of `record`.
 };
 
 // Some products keep electing while they lack a quorum, so the effort of an episode grows with its fault's length. Estimates that part of the mean

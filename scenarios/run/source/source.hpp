@@ -38,6 +38,7 @@ struct LoadFailure {
   Kind kind = Kind::invalid;
   Errors errors;
   std::vector<SourceFile> texts{};  // The files that the errors refer to.
+  std::shared_ptr<const Basis> outline{};  // Set if only limits of the model keep a deployment from loading. See Basis::limits.
 };
 
 // The catalogues that are built into the program, read once.

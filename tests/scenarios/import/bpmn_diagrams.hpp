@@ -63,7 +63,7 @@ inline std::string errors_of(const std::string& text, const ProcessRules& rules 
   const auto counts = count_process({{"a.bpmn", text}}, rules);
   std::string out;
   if (!counts)
-    for (const auto& [place, what, system_error] : counts.error())
+    for (const auto& [place, what, system_error, is_limit] : counts.error())
       out += place.file + ":" + std::to_string(place.line) + ":" + std::to_string(place.column) + ": " + what + "\n";
   return out;
 }
