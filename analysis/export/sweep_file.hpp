@@ -90,6 +90,7 @@ class SweepFile {
   std::map<Alarm::Kind, LabelledFile::Grid> alarm_kinds_;
   LabelledFile::Column alarm_point_, alarm_index_;
   std::size_t alarm_rows_ = 0;
+  std::vector<Wording> alarm_wordings_;  // The parts of each distinct alarm, by its index.
 };
 
 }  // namespace nines::analysis

@@ -86,7 +86,7 @@ std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expect
   std::string all = text + ": " + with_commas(names);
   if (width(all) > longest_verdict && names.size() > 1)
     all = text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
-  const std::string caveats = verdict.is_met() ? caveats_said(verdict.scope) : "";
+  const std::string caveats = verdict.is_met() ? caveats_said(verdict.scope).text : "";
   return caveats.empty() ? all : all + ". " + caveats;
 }
 

@@ -48,6 +48,7 @@ struct Omission {
   Kind kind = Kind::unread;
   std::string words;  // What the model covers, the name of the setting, or a sentence on all clusters.
   Place place{};
+  Wording wording{};  // The parts of `words`, if they have a hint. See wording_of().
 };
 
 // What a verdict rests on.
@@ -107,6 +108,7 @@ struct Subject {
     std::string standby{};                   // What feeds its hot standby, and when people use it.
     double peak_per_s = 0;                   // 0: the scenario names none above its load.
     double assumed_readiness_s{};            // How long rolling updates wait for each broker, if that is assumed; otherwise 0.
+    Wording standby_wording{};               // The parts of `standby`. See wording_of().
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "analysis/report/detail/answer_table.hpp"
@@ -26,7 +27,18 @@ struct AnswerLine {
   Mark mark = Mark::none;
   enum class Topic : std::uint8_t { other, downtime, setting, choice, other_design };  // A page or the board shows some lines in its own form.
   Topic topic = Topic::other;
+  Wording wording{};  // The parts of `words`. Read them with parts(), and change them with set_words().
+
+  Wording parts() const { return wording_of(words, wording); }
+  void set_words(Wording said) {
+    words = said.text;
+    wording = std::move(said);
+  }
 };
+
+inline AnswerLine worded_line(std::string figure, const Wording& words, AnswerLine::Mark mark = AnswerLine::Mark::none) {
+  return {std::move(figure), words.text, mark, AnswerLine::Topic::other, words};
+}
 
 struct ShortAnswer {
   std::string title;
@@ -39,6 +51,7 @@ struct ShortAnswer {
   enum class Spacing : std::uint8_t { all, before_tables, none };
   Spacing spacing = Spacing::all;               // Where a terminal gets blank lines.
   std::shared_ptr<const board::Board> board{};  // It follows the alarms. Null unless the answer is about several designs.
+  std::vector<Wording> wordings{};              // The parts of its alarms and sentences. See noted() and wording_of().
 };
 
 ShortAnswer short_answer(const Report& report);  // With all of its lines; a terminal shows fewer.

@@ -239,7 +239,7 @@ std::string verdict_said(const DesignVerdict& verdict) {
   const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
   for (const std::string& sentence : left_out_said(verdict.scope.left_out)) add(sentence);
   if (verdict.is_met()) add(met_said(verdict));
-  if (verdict.is_met()) add(caveats_said(verdict.scope));
+  if (verdict.is_met()) add(caveats_said(verdict.scope).text);
   for (const Alarm& alarm : verdict.obstacles)
     add(alarm.text.substr(0, alarm.kind == Alarm::Kind::unsupported ? alarm.text.size() : std::min(alarm.text.size() - 1, alarm.text.find(". ")) + 1));
   add(misses_said(verdict.missed, Verdict::failed));

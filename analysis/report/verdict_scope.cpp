@@ -59,8 +59,8 @@ void judge_whole(std::span<const Expectation> requirements, const Metrics& metri
   const std::string misses = whole_misses(find(metrics, whole_uptime), uptime);
   if (misses.empty()) return;
   const std::string finding = "Each cluster meets " + plain(strictest->text) + ", but " + misses;
-  const std::string remedy = ". To judge the whole, add " + std::string(whole_uptime) + " to 'expect:'.";
-  verdict.scope.left_out.push_back({Omission::Kind::whole, finding + remedy, strictest->place});
+  const Wording words = finding + '.' + as_hint(" To judge the whole, add " + std::string(whole_uptime) + " to 'expect:'.");
+  verdict.scope.left_out.push_back({Omission::Kind::whole, words.text, strictest->place, words});
 }
 
 // The plausible range of the figure that has failed a line, if the limit lies inside it.
@@ -135,26 +135,32 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
   if (verdict.scope.clusters.size() > 1) judge_whole(requirements, metrics, verdict);
 }
 
-std::vector<std::string> left_out_said(std::span<const Omission> left_out) {
-  std::vector<std::string> all;
+std::vector<Wording> left_out_wordings(std::span<const Omission> left_out) {
+  std::vector<Wording> all;
   std::vector<std::string> unread;
   for (const Omission& one : left_out) {
     switch (one.kind) {
-      case Omission::Kind::part_of_product: all.push_back("The verdict covers " + plain(one.words) + '.'); break;
+      case Omission::Kind::part_of_product: all.emplace_back("The verdict covers " + plain(one.words) + '.'); break;
       case Omission::Kind::unread: unread.push_back(plain(one.words)); break;
-      case Omission::Kind::whole: all.push_back(one.words); break;
+      case Omission::Kind::whole: all.push_back(wording_of(one.words, one.wording)); break;
     }
   }
-  if (!unread.empty()) all.push_back(unread_said(std::move(unread)));
+  if (!unread.empty()) all.emplace_back(unread_said(std::move(unread)));
   return all;
 }
 
-std::string caveats_said(const VerdictScope& scope) {
+std::vector<std::string> left_out_said(std::span<const Omission> left_out) {
+  std::vector<std::string> all;
+  for (Wording& one : left_out_wordings(left_out)) all.push_back(std::move(one.text));
+  return all;
+}
+
+Wording caveats_said(const VerdictScope& scope) {
   std::string words;
   if (scope.missed_by_requests > 0) words = "But fewer than " + level_text(scope.missed_by_requests) + " of the requests succeed.";
   if (scope.clients_take_s <= 0) return words;
   return words + (words.empty() ? "" : " ") + "Some clients need " + time_said(scope.clients_take_s) +
-         " to recover, which is longer than the target. Shorten their timeouts as 'nines explain' proposes.";
+         " to recover, which is longer than the target." + as_hint(" Shorten their timeouts as 'nines explain' proposes.");
 }
 
 std::string requests_caveat(const DesignVerdict& verdict) {

@@ -15,9 +15,10 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
 
 // Sentences on what was left out. Unread settings share one, which names the first few.
 std::vector<std::string> left_out_said(std::span<const Omission> left_out);
+std::vector<Wording> left_out_wordings(std::span<const Omission> left_out);  // The same with their parts.
 
 // Sentences on what clients experience although the targets are met. Empty if the targets hold for them too.
-std::string caveats_said(const VerdictScope& scope);
+Wording caveats_said(const VerdictScope& scope);
 std::string requests_caveat(const DesignVerdict& verdict);  // "requests miss 99.95 %", or empty.
 
 std::string guess_said(const Expectation& line);  // "Whether ... holds depends on ...". The line must have a guess.

@@ -63,6 +63,7 @@ struct Reason {
   std::optional<double> cost{};    // Of that design, for a month.
   std::optional<OptionRow> row{};  // That design, if it is at the location of the choice.
   std::optional<Claim> claim{};    // The words are made from it.
+  Wording wording{};               // The parts of `words`, if they have a hint. See wording_of().
 };
 
 // A design at one of the locations that the advice weighed.
@@ -118,6 +119,7 @@ struct Advice {
   std::vector<PlannedYear> plan{};      // Only with growth. It ends with the last year for which a design fits.
   bool is_simplest{};                   // A slightly cheaper design fits too, but is harder to run.
   std::optional<Candidate> tiered{};    // The choice with tiered storage, if that saves money or a long rebuild.
+  std::vector<Wording> wordings{};      // The parts of `missed` and `warnings`. See noted() and wording_of().
 };
 
 // What a result file says about a design space.

@@ -149,7 +149,7 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     const Cluster& cluster = scenario.clusters[c];
     const Product& product = product_of(cluster);
-    for (const Rejection& rejection : rejections_of(cluster)) context.warning(written_place(scenario, cluster, rejection.keys), rejection.text);
+    for (const Rejection& rejection : rejections_of(cluster)) context.warning(written_place(scenario, cluster, rejection.keys), rejection.words);
     const int members = cluster.replication + cluster.learners, others = cluster.brokers - cluster.replication;
     if (product.is_one_group && cluster.partitions == 1 && cluster.brokers > members && !adds_members(scenario, c))
       context.warning(written_place(scenario, cluster, {"replication"}),

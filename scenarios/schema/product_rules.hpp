@@ -20,7 +20,7 @@ inline quorum::WriteRule write_rule_of(const Cluster& cluster) { return product_
 struct Rejection {
   const char* subject;            // Of its alarm: "groups", "replicas", "timers".
   std::vector<std::string> keys;  // Below the cluster. A warning points to the first one that the file writes.
-  std::string text;               // Sentences without the last full stop.
+  Wording words;                  // Sentences without the last full stop.
 };
 std::vector<Rejection> rejections_of(const Cluster& cluster);
 

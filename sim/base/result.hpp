@@ -7,6 +7,8 @@
 
 #include <tl/expected.hpp>
 
+#include "sim/base/wording.hpp"
+
 namespace nines {
 
 // A place in a file that the user wrote. Lines and columns count from 1; 0 means "the file as a whole".
@@ -18,10 +20,15 @@ struct Place {
 
 struct Error {
   Place place;
-  std::string what;      // One sentence: what is wrong and what would be right.
-  int system_error = 0;  // The value of errno, if a call of the system failed.
+  std::string what;       // One sentence: what is wrong and what would be right.
+  int system_error = 0;   // The value of errno, if a call of the system failed.
   bool is_limit = false;  // The input may be right, but the model cannot express it.
+  Wording wording{};      // The parts of `what`, if it has a hint. Read them with parts().
+
+  Wording parts() const { return wording_of(what, wording); }
 };
+
+inline Error worded_error(Place place, const Wording& what) { return {.place = std::move(place), .what = what.text, .wording = what}; }
 
 using Errors = std::vector<Error>;
 

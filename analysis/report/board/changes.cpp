@@ -160,10 +160,10 @@ class Changes {
     all_.push_back({ratio > 1, log_ratio(*was, *is), by + " throughput", "sustains " + by + " load"});
   }
 
-  struct Wording {
+  struct TimeWords {
     const char *noun, *verb;
   };
-  void add_time(const char* metric, Wording words, Margin margin) {
+  void add_time(const char* metric, TimeWords words, Margin margin) {
     const auto was = from_.value(metric), is = to_.value(metric);
     // The limits of a latency are those of one model, which errs alike for both designs.
     const bool differs = std::string_view(metric) == named::latency_p99

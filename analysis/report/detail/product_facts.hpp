@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/base/wording.hpp"
+
 namespace nines::analysis {
 
 // The nouns of a product's users. `broker` and `partition` are singular, and their plurals end in an added "s".
@@ -41,6 +43,7 @@ struct UnsyncedWrites {
   double per_year = 0;  // How often a single fault stops the machines of a majority; 0: none does.
   std::string remedy;   // "set 'raft.flushDelay: 0'"
   bool needs_all{};     // Nothing is lost while one replica keeps its power.
+  Wording wording{};    // The parts of `remedy`. Its fact is the product's own setting, if there is one.
 };
 
 // What an answer says about one topic, next to its metrics.

@@ -58,5 +58,8 @@ std::string requirement_named(const Expectation& line);  // "RTO 1 h" or "budget
 std::string shortfall_said(const Expectation& line);     // "49 min"; empty if it is not known.
 std::string verdict_text(const DesignVerdict& verdict);  // "✓ met", "✗ not met". There is no tick if nothing is expected.
 std::string verdict_said(const DesignVerdict& verdict);  // Sentences: "It misses an RTO of at most 1 h by 49 min."
+// The same sentences with their parts. They quote the summary of each obstacle, or all of its words.
+enum class ObstacleWords : std::uint8_t { summary, all };
+Wording verdict_wording(const DesignVerdict& verdict, ObstacleWords obstacles = ObstacleWords::summary);
 
 }  // namespace nines::analysis

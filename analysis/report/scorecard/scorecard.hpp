@@ -50,6 +50,7 @@ struct Score {
   AnswerLine::Mark mark = AnswerLine::Mark::none;
   std::optional<LossOutcome> loss{};
   bool loses_too_much = false;  // Its lost data miss a requirement. `mark` is about its time.
+  Wording wording{};            // The parts of `words`, if they have a hint. See wording_of().
 
   std::string note() const;  // What `words` says in addition to `text`.
 };

@@ -6,7 +6,10 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
+
+#include "sim/base/wording.hpp"
 
 namespace nines::analysis {
 
@@ -34,8 +37,19 @@ struct Alarm {
   std::vector<std::string> subjects{};
   // For `conditional`: the largest values that work, by the name of the input. Results do not store them.
   std::map<std::string, double> limits{};
+  Wording wording{};  // The parts of `text`. Read them with parts(), and change them with set_words().
+
+  Wording parts() const { return wording_of(text, wording); }
+  void set_words(Wording words) {
+    text = words.text;
+    wording = std::move(words);
+  }
   bool operator==(const Alarm& other) const { return kind == other.kind && cluster == other.cluster && text == other.text; }
 };
+
+inline Alarm worded_alarm(Alarm::Kind kind, std::string cluster, const Wording& words, std::vector<std::string> subjects = {}) {
+  return {kind, std::move(cluster), words.text, std::move(subjects), {}, words};
+}
 
 // The name in JSON and result files: "too_small".
 std::string_view key_of(Alarm::Kind kind);

@@ -176,7 +176,7 @@ std::vector<std::string> helm_head(const HelmOrigin& origin, const HelmDesign& d
   const auto index = static_cast<std::size_t>(&design.cluster - design.scenario.clusters.data());
   Scenario without_trace = design.scenario;  // A sweep has not read the trace of its best design.
   without_trace.trace.reset();
-  if (const auto unplaced = unplaced_pod(without_trace, to_world(without_trace), index)) lines.push_back("ATTENTION: " + *unplaced);
+  if (const auto unplaced = unplaced_pod(without_trace, to_world(without_trace), index)) lines.push_back("ATTENTION: " + unplaced->text);
   for (const std::string& note : origin.notes) lines.push_back("Note: " + note);
   return lines;
 }

@@ -48,7 +48,7 @@ std::pair<std::string, const char*> reason_for_log(const Scenario& scenario, con
 }
 
 // A state of assumed size counts as nothing here.
-std::optional<std::string> too_small_disk(const Scenario& scenario, const world::Options& world, std::size_t index) {
+std::optional<Wording> too_small_disk(const Scenario& scenario, const world::Options& world, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   const BrokerDisks disks(scenario, world, index);
   if (disks.all().empty()) return std::nullopt;
@@ -68,7 +68,7 @@ std::optional<std::string> too_small_disk(const Scenario& scenario, const world:
   return fmt::format("{} {}. It rejects all commands; {}. Use larger disks.", what, needs, left_out);
 }
 
-std::optional<std::string> too_frequent_backups(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
+std::optional<Wording> too_frequent_backups(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   if (!scenario.operations || !scenario.operations->backup) return std::nullopt;
   const Duration every = scenario.operations->backup->every, takes = backup_time(scenario, cluster);
@@ -77,7 +77,7 @@ std::optional<std::string> too_frequent_backups(const Scenario& scenario, const 
                      analysis::time_said(seconds(takes)), analysis::exact_time_said(seconds(every)));
 }
 
-std::optional<std::string> recovery_in_place(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+std::optional<Wording> recovery_in_place(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   if (!scenario.operations || scenario.operations->recovery_region.empty()) return std::nullopt;
   const std::string& name = scenario.operations->recovery_region;
   for (const auto& replicas : world.clusters[cluster].partitions)
@@ -86,7 +86,7 @@ std::optional<std::string> recovery_in_place(const Scenario& scenario, const wor
   return fmt::format("Backups and standby in {} are lost with the cluster, which runs there; {}. Name another operations.recoveryRegion.", name, left_out);
 }
 
-std::optional<std::string> disks_in_memory(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
+std::optional<Wording> disks_in_memory(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.disk.type == "memory" && std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) != cluster.pools.end())
@@ -96,7 +96,7 @@ std::optional<std::string> disks_in_memory(const Scenario& scenario, const world
   return std::nullopt;
 }
 
-std::optional<std::string> unsold_disks(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
+std::optional<Wording> unsold_disks(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   for (const NodePool& pool : scenario.topology.pools) {
     const Disk& disk = pool.disk;
     const auto exceeds = [&](auto value, auto limit) { return limit > 0 && value / disk.volumes > limit; };
@@ -112,7 +112,7 @@ std::optional<std::string> unsold_disks(const Scenario& scenario, const world::O
   return std::nullopt;
 }
 
-std::optional<std::string> exceeded_quota(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
+std::optional<Wording> exceeded_quota(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   const std::int64_t quota = cluster.footprint.quota;
   if (quota <= 0 || cluster.is_state_assumed || cluster.state_bytes <= quota) return std::nullopt;
@@ -120,7 +120,7 @@ std::optional<std::string> exceeded_quota(const Scenario& scenario, const world:
                      size_said(static_cast<double>(cluster.state_bytes)), size_said(static_cast<double>(quota)), cluster.profile_name, left_out);
 }
 
-std::optional<std::string> too_large_write(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
+std::optional<Wording> too_large_write(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   const std::int64_t most = cluster.footprint.largest_write;
   const std::int64_t size = cluster.load.kind == Load::Kind::process_instances ? cluster.load.payload_bytes : cluster.load.bytes;
@@ -132,7 +132,7 @@ std::optional<std::string> too_large_write(const Scenario& scenario, const world
 }
 
 // Compares what the replicas of one broker reserve with its limit, and what those of all clusters on a machine reserve with its memory.
-std::optional<std::string> too_little_memory(const Scenario& scenario, const world::Options& world, std::size_t index) {
+std::optional<Wording> too_little_memory(const Scenario& scenario, const world::Options& world, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   if (cluster.footprint.memory_per_replica <= 0) return std::nullopt;
   std::map<BrokerId, double> of_broker;
@@ -163,7 +163,7 @@ std::optional<std::string> too_little_memory(const Scenario& scenario, const wor
 }
 
 // Even without the brokers' starts.
-std::optional<std::string> endless_updates(const Scenario& /*scenario*/, const world::Options& world, std::size_t cluster) {
+std::optional<Wording> endless_updates(const Scenario& /*scenario*/, const world::Options& world, std::size_t cluster) {
   for (const failure::Mode& mode : world.modes) {
     if (!mode.rollout) continue;
     const auto steps = static_cast<double>(failure::update_steps(world::site_of(world), *mode.rollout, static_cast<std::uint32_t>(cluster)).size());
@@ -180,7 +180,7 @@ std::optional<std::string> endless_updates(const Scenario& /*scenario*/, const w
 
 // The bottleneck law takes a partition to be always busy. But requests arrive at random, and a small fixed limit rejects some of them long before that
 // (Erlang's loss formula). A gateway that tries other partitions gets some of these accepted.
-std::optional<std::string> too_few_requests(const Scenario& scenario, const world::Options& world, std::size_t index) {
+std::optional<Wording> too_few_requests(const Scenario& scenario, const world::Options& world, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   if (cluster.flow.requests.kind != workload::RequestLimitOptions::Kind::fixed || demand_of(cluster) <= 0) return std::nullopt;
   const workload::Deployment deployment = deployment_of(scenario, world, index);
@@ -199,11 +199,11 @@ std::optional<std::string> too_few_requests(const Scenario& scenario, const worl
       100 * rejected);
 }
 
-std::optional<std::string> killed_at_start(const Scenario& scenario, const world::Options& world, std::size_t index) {
+std::optional<Wording> killed_at_start(const Scenario& scenario, const world::Options& world, std::size_t index) {
   return too_short_probe(scenario.clusters[index], world, index);
 }
 
-std::optional<std::string> never_caught_up(const Scenario& scenario, const world::Options& world, std::size_t index) {
+std::optional<Wording> never_caught_up(const Scenario& scenario, const world::Options& world, std::size_t index) {
   return endless_catch_up(scenario.clusters[index], world, index);
 }
 
@@ -211,7 +211,7 @@ std::optional<std::string> never_caught_up(const Scenario& scenario, const world
 struct ObstacleRule {
   const char* subject = nullptr;  // Result files store the subjects, so they must not be renamed.
   Breaches (*of_scenario)(const Scenario&, std::size_t) = nullptr;
-  std::optional<std::string> (*of_world)(const Scenario&, const world::Options&, std::size_t) = nullptr;
+  std::optional<Wording> (*of_world)(const Scenario&, const world::Options&, std::size_t) = nullptr;
   // Only for rules that a load, a state or a distance can decide: see DesignFault. {log} is the log that the disks keep.
   const char* otherwise = nullptr;
 };
@@ -273,9 +273,9 @@ std::vector<analysis::Alarm> obstacles_by(const ObstacleRule& rule, const Scenar
   };
   if (rule.of_scenario != nullptr) {
     for (const Breach& breach : rule.of_scenario(scenario, cluster))
-      add(rule.subject + (breach.component.empty() ? "" : "_of_" + breach.component), breach.text + lines_said(scenario, breach));
+      add(rule.subject + (breach.component.empty() ? "" : "_of_" + breach.component), breach.words.text + lines_said(scenario, breach));
   } else if (const auto text = rule.of_world(scenario, world, cluster)) {
-    add(rule.subject, *text);
+    add(rule.subject, text->text);
   }
   return obstacles;
 }
@@ -295,7 +295,7 @@ std::optional<analysis::Alarm> threshold_of_rule(const ObstacleRule& rule, const
 
 std::vector<std::string> cannot_work(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<std::string> obstacles;
-  for (const Rejection& rejection : rejections_of(scenario.clusters[cluster])) obstacles.push_back(rejection.text + '.');
+  for (const Rejection& rejection : rejections_of(scenario.clusters[cluster])) obstacles.push_back(rejection.words.text + '.');
   for (const ObstacleRule& rule : obstacle_rules)
     for (analysis::Alarm& alarm : obstacles_by(rule, scenario, world, cluster)) obstacles.push_back(std::move(alarm.text));
   return obstacles;
@@ -305,7 +305,7 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
   const std::string& name = scenario.clusters[cluster].name;
   std::vector<analysis::Alarm> alarms, thresholds;
   for (const Rejection& rejection : rejections_of(scenario.clusters[cluster]))
-    alarms.push_back({analysis::Alarm::Kind::cannot_work, name, rejection.text + '.', {rejection.subject}});
+    alarms.push_back({analysis::Alarm::Kind::cannot_work, name, rejection.words.text + '.', {rejection.subject}});
   for (const ObstacleRule& rule : obstacle_rules) {
     const std::vector<analysis::Alarm> found = obstacles_by(rule, scenario, world, cluster);
     if (found.empty()) continue;

@@ -11,7 +11,7 @@ namespace nines::scenarios {
 
 // One place where a design breaks a rule.
 struct Breach {
-  std::string text;                  // Whole sentences.
+  Wording words;                     // Whole sentences.
   std::vector<std::string> paths{};  // The scenario's keys that conflict.
   std::string component{};           // Empty for the brokers.
 };

@@ -211,7 +211,7 @@ int nodes_for_any_order(const Packing& packing) {
   return nodes;
 }
 
-std::optional<std::string> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+std::optional<Wording> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   for (const NodePool& pool : scenario.topology.pools) {
     if (!has_known_cores(pool) && pool.machine.memory_bytes == 0) continue;
     const PoolPods pods(scenario, world, pool);

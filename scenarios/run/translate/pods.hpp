@@ -43,6 +43,6 @@ std::optional<Unplaced> first_unplaced(const Packing& packing);
 int nodes_for_any_order(const Packing& packing);
 
 // Whole sentences about the first pod of the cluster that does not fit. The pods of the management cluster count as those of the first cluster.
-std::optional<std::string> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster);
+std::optional<Wording> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

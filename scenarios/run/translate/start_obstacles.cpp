@@ -13,7 +13,7 @@ bool probe_kills_every_start(const Cluster& cluster, const world::Options& world
   return seconds(cluster.start.costs.process) + world::slowest_start(world, index).open_s > seconds(cluster.start.probe);
 }
 
-std::optional<std::string> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index) {
+std::optional<Wording> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index) {
   if (cluster.start.probe <= 0ns) return std::nullopt;
   const failure::StartSteps steps = world::slowest_start(world, index);
   const double allowed_s = seconds(cluster.start.probe), least_s = seconds(cluster.start.costs.process) + steps.open_s;
@@ -25,7 +25,7 @@ std::optional<std::string> too_short_probe(const Cluster& cluster, const world::
                      kills_all ? "The probe kills" : "A probe that waits for that kills", cluster.path);
 }
 
-std::optional<std::string> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index) {
+std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index) {
   if (!cluster.start.is_state_given || cluster.start.costs.keeps_log || cluster.replication < 2 || !cluster.start.costs.is_added) return std::nullopt;
   const failure::StartSteps steps = world::slowest_start(world, index);
   if (!steps.is_overtaken()) return std::nullopt;

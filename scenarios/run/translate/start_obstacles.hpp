@@ -13,8 +13,8 @@ namespace nines::scenarios {
 bool probe_kills_every_start(const Cluster& cluster, const world::Options& world, std::size_t index);
 
 // Both return whole sentences, as cannot_work() does.
-std::optional<std::string> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index);
+std::optional<Wording> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index);
 // Only for a state that the scenario gives: an assumed size raises no alarm.
-std::optional<std::string> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index);
+std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index);
 
 }  // namespace nines::scenarios

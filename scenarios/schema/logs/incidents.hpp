@@ -39,6 +39,7 @@ struct IncidentColumns {
   std::optional<MissingSamples> gaps{};
   std::optional<DecimalMark> decimal{};  // The decimal mark of columns whose cells leave it open.
   std::vector<std::string> successes{};  // The results of successful requests in a log of requests. Empty: the usual ones.
+  CellQuoting quoting = CellQuoting::all;
 };
 
 // How errors name a setting of IncidentColumns: as an option of the command line, or as a key of a scenario.

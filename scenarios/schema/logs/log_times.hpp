@@ -39,10 +39,15 @@ struct Words<DecimalMark> {
   static constexpr std::pair<const char*, DecimalMark> words[] = {{"point", point}, {"comma", comma}};
 };
 
+// Which cells of a log its errors and warnings may quote. With `harmless`, they quote only times and short
+// words, because the file may turn out to be something else than a log, and may contain secrets.
+enum class CellQuoting : std::uint8_t { all, harmless };
+
 struct LogTime {
   std::string text;
   std::string column;  // Names the time in errors.
   int line = 0;
+  CellQuoting quoting = CellQuoting::all;
 };
 
 // Reads all times of a log together, because one date may show how the others are written: in a log with 12/31/2025, 03/04/2025 is in March. Returns

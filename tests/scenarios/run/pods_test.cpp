@@ -164,7 +164,7 @@ TEST(Pods, TheAlarmBelongsToTheClusterWhosePodIsLeftOver) {
   const Scenario scenario = read_scenario(two, "pods.yaml", embedded_catalogs()).value();
   const world::Options world = to_world(scenario);
   EXPECT_EQ(unplaced_pod(scenario, world, 0), std::nullopt);
-  EXPECT_THAT(unplaced_pod(scenario, world, 1).value(), HasSubstr("broker b/0"));
+  EXPECT_THAT(unplaced_pod(scenario, world, 1).value().text, HasSubstr("broker b/0"));
 }
 
 TEST(Pods, ThoseOfEveryBuiltInScenarioFit) {
