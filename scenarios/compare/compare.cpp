@@ -384,7 +384,7 @@ void add_business_case(const std::vector<Line>& lines, const Decision& decision,
     const auto has_other_hours = [&](const Line& line) {
       return line.side->scenario != nullptr && line.side->scenario->operations.value_or(Operations{}).coverage != priced->operations.value().coverage;
     };
-    if (!priced->costs.staff && std::ranges::any_of(lines, has_other_hours)) answer.alarms.emplace_back(unpriced_on_call);
+    if (!priced->costs.staff && std::ranges::any_of(lines, has_other_hours)) answer.alarms.push_back(noted(unpriced_on_call(), answer.wordings));
   }
 }
 

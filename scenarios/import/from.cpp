@@ -204,7 +204,7 @@ Inputs or_only_controllers(Inputs whole, Inputs given, const std::vector<Setting
 
 }  // namespace
 
-std::string assumptions_said(const Source& source) {
+Wording assumptions_said(const Source& source) {
   const Basis* basis = source.inputs().basis.get();
   if (basis == nullptr) return {};
   Context ignored;

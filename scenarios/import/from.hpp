@@ -18,7 +18,7 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
                                              const ListFolder& list_folder = {}, std::span<const std::string> others = {});
 
 // The sentence that names the values that the import assumed. Empty if there are none, or if the scenario has no `from`.
-std::string assumptions_said(const Source& source);
+Wording assumptions_said(const Source& source);
 
 // Whether this is a file of a deployment, and not a scenario with mistakes.
 bool is_deployment_file(const SourceFile& file, const Catalogs& catalogs);

@@ -212,7 +212,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
   // Warnings about defaults and assumptions would ask the user to edit a text that nobody wrote. The import has its own.
   std::erase_if(scenario->warnings, [&](const Error& warning) { return line_without_place(*basis, warning.place) != nullptr; });
   scenario->warnings.insert(scenario->warnings.begin(), basis->warnings.begin(), basis->warnings.end());
-  if (std::string assumed = assumptions_said(root, *basis); !assumed.empty())
+  if (std::string assumed = assumptions_said(root, *basis).text; !assumed.empty())
     scenario->warnings.insert(scenario->warnings.begin(), {Place{file, 0, 0}, std::move(assumed)});
   return scenario;
 }
@@ -235,12 +235,12 @@ bool has_assumed_load(const Node& root, const Basis& basis) {
   return !assumed.empty();
 }
 
-std::string assumptions_said(const Node& root, const Basis& basis) {
+Wording assumptions_said(const Node& root, const Basis& basis) {
   std::vector<std::string> all;
   collect_assumed(root, "", basis, all);
   if (all.empty()) return {};
-  return fmt::format("assumed, because the files do not say it: {}. Give your own with --set, or next to 'from:' in a scenario",
-                     fmt::join(all, ", "));
+  return fmt::format("assumed, because the files do not say it: {}", fmt::join(all, ", ")) +
+         as_hint(". Give your own with --set, or next to 'from:' in a scenario");
 }
 
 std::vector<SourceFile> with_files_of(const Basis* basis, const std::vector<SourceFile>& texts) {

@@ -88,7 +88,7 @@ void put_unread_and_assumed(const Node& root, const Basis& basis, Scenario& scen
 Result<Scenario> read_scenario(const SourceFile& scenario, const Basis* basis, const Catalogs& catalogs, const std::vector<Setting>& settings);
 
 // The sentence that names the assumed values that are left in such a tree. Empty if there are none.
-std::string assumptions_said(const Node& root, const Basis& basis);
+Wording assumptions_said(const Node& root, const Basis& basis);
 bool has_assumed_load(const Node& root, const Basis& basis);
 
 // The names of the user's files and then `texts`, for render(). Messages never quote a line of these files, because it may also hold a secret.

@@ -66,7 +66,7 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
   auto design = whole ? open_design(*whole, start) : fail(whole.error());
   if (!design) return design;
   for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.what);
-  if (const std::string assumed = assumptions_said(start); !assumed.empty()) design->notes.push_back("Some inputs are " + assumed + '.');
+  if (const std::string assumed = assumptions_said(start).text; !assumed.empty()) design->notes.push_back("Some inputs are " + assumed + '.');
   return design;
 }
 

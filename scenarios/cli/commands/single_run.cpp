@@ -56,7 +56,7 @@ Request request_of_run(const Arguments& arguments) {
 
 analysis::Report report_of_run(const Evaluation& evaluation, const Source& source, const Arguments& arguments) {
   analysis::Report report = evaluation.report();
-  if (std::string assumed = assumptions_said(source); !assumed.empty()) report.warnings.push_back("Some inputs are " + assumed + '.');
+  if (std::string assumed = assumptions_said(source).text; !assumed.empty()) report.warnings.push_back("Some inputs are " + assumed + '.');
   report.provenance.version = program_version();
   report.provenance.build = program_sources();
   report.provenance.command = with_chosen_method(arguments, evaluation).canonical();

@@ -15,7 +15,7 @@
 namespace nines::scenarios {
 
 inline constexpr double hours_in_a_year = 365.25 * 24;
-inline constexpr const char* unpriced_on_call = "The hours on call differ, and the totals lack their price. To add it, set costs.staff.";
+inline Wording unpriced_on_call() { return "The hours on call differ, and the totals lack their price." + as_hint(" To add it, set costs.staff."); }
 
 // Multiplies the value and all limits by `factor`, which must not be negative, and then adds `added`.
 analysis::Metric rescaled(analysis::Metric metric, double factor, double added = 0);
