@@ -60,8 +60,7 @@ struct Basis {
   std::vector<std::string> servers{};   // See Deployment.
   std::vector<Topic> topics{};          // See Deployment.
   // Only for an outline, which describes files that the model cannot express. An outline has no `text` and no `stores`.
-  Errors limits{};        // Why the model cannot express the files.
-  std::string profile{};  // Its product knows the steps between releases. Empty if `release` is empty.
+  Errors limits{};  // Why the model cannot express the files.
 };
 using SharedBasis = std::shared_ptr<const Basis>;
 

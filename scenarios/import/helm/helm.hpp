@@ -42,7 +42,7 @@ Result<Deployment> read_helm(const std::vector<SourceFile>& files, const ImportS
 Result<Deployment> read_followed_values(const std::vector<const SourceFile*>& files, const Followed& followed, const ImportSettings& settings,
                                         const Catalogs& catalogs);
 
-// The part of read_outline() for such files: only their merged values and the release.
+// The part of read_outline() for such files: only their merged values.
 Result<Deployment> outline_of_values(const std::vector<const SourceFile*>& files, const Followed& followed, const Catalogs& catalogs);
 
 // Chooses the price catalogue that knows the machine type, and the disk type. Both imports use it.
