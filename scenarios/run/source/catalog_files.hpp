@@ -17,7 +17,9 @@ using SharedCatalogs = std::shared_ptr<const Catalogs>;
 std::string catalog_location(const CatalogPath& named, const Inputs& inputs);
 
 // Reads and checks the files, and names each by its path as it is written. A text in `inputs.catalogs` is used instead of the file.
-tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std::vector<CatalogPath>& paths, const Inputs& inputs);
+// A profile may extend one in any of the files, or one of `base`.
+tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std::vector<CatalogPath>& paths, const Inputs& inputs,
+                                                                      const Catalogs& base = embedded_catalogs());
 
 // `base` and the files that read_catalog_files() returned. Prices, distances and faults are named by their path. A machine, disk or profile replaces
 // the one of the same name. Without files, the result points to `base`.
