@@ -24,4 +24,8 @@ struct MachineOffer {
 // `catalogs.machines` are left out.
 std::vector<MachineOffer> machine_offers(const Catalogs& catalogs, const cost::PriceBook& cloud, std::string_view region);
 
+// The types with a price that may be proposed for brokers, by name. Burstable types are left out, because their
+// CPU credits run out under a steady load.
+std::vector<std::string> steady_machine_types(const cost::PriceBook& prices);
+
 }  // namespace nines::scenarios
