@@ -131,6 +131,8 @@ std::vector<std::string> cloud_names() {
   return names;
 }
 
+std::string cloud_title(const std::string& cloud) { return cloud_named(cloud) == nullptr ? "" : cloud_named(cloud)->title; }
+
 std::vector<std::string> regions_of(const Catalogs& catalogs, const std::string& cloud) {
   const cost::PriceBook* book = cloud_named(cloud) == nullptr ? nullptr : find_cloud(catalogs, cloud);
   return book == nullptr ? std::vector<std::string>{} : cost::regions(*book);

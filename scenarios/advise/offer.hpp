@@ -32,6 +32,7 @@ struct Needs;
 bool is_arm(const std::string& machine_type);  // Recognises the Arm types of AWS, Azure and Google.
 
 std::vector<std::string> cloud_names();                                                   // "aws", "azure", ...
+std::string cloud_title(const std::string& cloud);                                        // "Azure". Empty for an unknown cloud.
 std::vector<std::string> regions_of(const Catalogs& catalogs, const std::string& cloud);  // Sorted. Empty for an unknown cloud.
 
 // An unknown cloud or region is an error that suggests the nearest name. A region may be named by its city. If `cloud` is empty, the

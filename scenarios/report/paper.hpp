@@ -80,13 +80,14 @@ struct PaperOption {
 
 inline constexpr std::size_t most_paper_options = 5;  // More columns do not fit on A4.
 inline constexpr const char* paper_cost_label = "Cost a month";
+inline constexpr const char* paper_trips_label = "Round trips";
 
 // The tables of all pages, without the recommendation. `options` must not be empty. `whole` is the first one, with all that runs next to its brokers.
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole);
 
 // Adds the requirements that go without saying, if they rule out an option: a design must work, and its vendor must support it.
 void add_obstacle_rules(const std::vector<PaperOption>& options, Paper& paper);
-// Adds the cost of downtime and the hours on call to the requirements.
+// Adds the round trips between the user's own sites, the cost of downtime and the hours on call to the requirements.
 void add_terms(const Scenario& scenario, Paper& paper);
 
 // The text without its later clauses on options, commands and keys, which those who sign a paper do not use.

@@ -23,6 +23,9 @@ struct Picture {
   struct Function {
     std::string name, availability, downtime;  // "Login", "99.98 %", "95 min" (a year)
   };
+  struct Trip {
+    std::string from, to, time;  // "munich", "dublin", "32 ms"
+  };
   bool is_own = false;                  // Regions are called sites, and zones halls.
   std::vector<Zone> zones{};            // Those in which something runs.
   std::vector<std::string> embedded{};  // Programs inside each broker's process.
@@ -31,7 +34,11 @@ struct Picture {
   std::vector<Function> functions{};    // What users can do.
   std::string second_region{};          // The title of the place for backups and the standby: "Region eu-west-3". Empty if there is none.
   std::vector<Part> second_parts{};
+  std::vector<Trip> trips{};  // The round trips between the regions in which something runs.
 };
+
+std::vector<Picture::Trip> trips_between_regions(const Scenario& scenario);
+std::string trips_said(const std::vector<Picture::Trip>& trips);  // "from munich to dublin 32 ms, from ..."
 
 // `metrics` are those of the scenario. The picture lists the capabilities among them.
 Picture picture_of(const Scenario& scenario, const world::Options& world, const analysis::Metrics& metrics);

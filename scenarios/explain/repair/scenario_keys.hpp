@@ -14,7 +14,7 @@ struct ScenarioKey {
   std::string path, label, help;
   std::string written{};             // Empty if the scenario does not write the key.
   std::string usual{};               // The value that applies while the key is not written.
-  std::vector<std::string> words{};  // Empty unless the key takes only words.
+  std::vector<std::string> words{};  // Empty unless the key takes only words, or else a map.
 };
 
 // Leaves out paths that are no keys, such as the short name `brokers`.
