@@ -89,11 +89,13 @@ class WorldContent : public Content<WorldContent> {
     add(after_refusal, stale_leader_resets_timer, reconnect_after);
   }
   void put(const world::StartOptions& start) {
-    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s, readiness] = start;
+    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s, readiness, probe_s, can_be_overtaken] =
+        start;
     const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect,
                  transfer_entry] = costs;
     add(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, sends_missed, connect, transfer_entry);
     if (is_added) add(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot);
+    if (probe_s > 0 || can_be_overtaken) add(probe_s, can_be_overtaken);
     if (costs.is_sealed()) add(unseal, call_out, key_holders);
     if (scan_s > 0) add(scan_s);
     if (readiness.delay != failure::readiness_delay || readiness.when != failure::Readiness::When::joined) add(readiness.delay, readiness.when);
