@@ -31,6 +31,7 @@
 #include "scenarios/serve/field_change.hpp"
 #include "scenarios/serve/limits.hpp"
 #include "scenarios/serve/next_steps.hpp"
+#include "scenarios/serve/overview/design_overview.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/serve/tried.hpp"
 #include "scenarios/text/thousands.hpp"
@@ -197,6 +198,7 @@ class Exchange {
                 {"product", product_or_default(scenario.clusters.front().product).words.name},
                 {"values", list_of(values, value_json)},
                 {"tiles", tiles_json(card)},
+                {"overview", Json::parse(overview_json(evaluation, name_parts(values, changed->changes)))},
                 {"terms", list_of(explained_terms(card), term_json)},
                 {"joined_losses", joined_losses(card)},
                 {"required", required_json(report)},
@@ -270,6 +272,7 @@ class Exchange {
                 {"losses", Json::parse(answer_json(compared->losses)).at("lines")},
                 {"names", list_of(compared->names, sentence_json)},
                 {"apart", list_of(compared->apart, sentence_json)},
+                {"overview", Json::parse(compared->overview)},
                 {"designs", Json::parse(compared->designs)}};
   }
 

@@ -1,6 +1,7 @@
 #include "scenarios/serve/tried.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
 #include <utility>
@@ -16,6 +17,8 @@
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/serve/fields.hpp"
+#include "scenarios/serve/overview/design_overview.hpp"
+#include "scenarios/serve/overview/tried_board.hpp"
 #include "scenarios/serve/tried_text.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "analysis/report/scorecard/standing.hpp"
@@ -43,11 +46,19 @@ std::string said_in(const TriedDesign& point, const std::string& field) {
   return found == point.parts.end() ? "" : found->words;
 }
 
+// Whether this field has only moved along with the number of regions, or with the servers of a single group.
+bool has_only_followed(const NamePart& part, const TriedDesign& point, const TriedDesign& first) {
+  const auto has_changed = [&](const char* field) { return said_in(point, field) != said_in(first, field); };
+  if (part.field == "replicas") return has_changed("brokers") && said_in(point, "partitions").empty();
+  const bool is_of_places = part.field == "zones" || part.field == "region2" || part.field == "region3";
+  return is_of_places && has_changed("regions") && said_in(point, changes_part).find(part.words) == std::string::npos;
+}
+
 std::string tried_name(const TriedDesign& point, const std::vector<TriedDesign>& points) {
   const TriedDesign& first = *std::ranges::find(points, point.scenario, &TriedDesign::scenario);
   std::string changes;
   for (const NamePart& part : point.parts)
-    if (part.field != changes_part && !part.words.empty() && said_in(first, part.field) != part.words)
+    if (part.field != changes_part && !part.words.empty() && said_in(first, part.field) != part.words && !has_only_followed(part, point, first))
       changes += (changes.empty() ? "" : ", ") + part.words;
   const std::string own = said_in(point, changes_part);
   if (changes.empty()) return own.empty() ? point.scenario : point.scenario + ": " + own;
@@ -118,6 +129,8 @@ analysis::ShortAnswer loss_differences(const TriedDesign& pinned, const TriedDes
 void use_currency_of(const TriedDesign& shown, TriedDesign& other) {
   const Metric* bill = find(shown.row.metrics, named::cost_month);
   if (bill == nullptr || shown.dollar <= 0 || other.dollar <= 0) return;
+  for (analysis::board::Target& budget : other.board.terms.targets)
+    if (budget.metric == named::cost_month) budget.value *= shown.dollar / other.dollar;
   for (Metric& cost : other.row.metrics) {
     if (cost.name != named::cost_month || cost.unit == bill->unit) continue;
     cost = rescaled(cost, shown.dollar / other.dollar);
@@ -134,6 +147,14 @@ Designs tried_designs(const std::vector<TriedDesign>& points, std::size_t shown,
   designs.words = words_of_tried(points[shown]);
   mark_beaten(designs);
   return designs;
+}
+
+TriedRow tried_row_of(const analysis::board::Design& design) {
+  const analysis::board::Row own = analysis::board::board_of({.designs = {design}}).rows.front();
+  TriedRow row{static_cast<const analysis::board::Terms&>(design), own.verdict, own.remark, own.is_ruled_out, design.tested_per_s};
+  constexpr std::array of_columns{named::cost_month, named::uptime_all, named::downtime, named::throughput_healthy};
+  std::erase_if(row.terms.targets, [&](const analysis::board::Target& one) { return std::ranges::count(of_columns, one.metric) == 0; });
+  return row;
 }
 
 }  // namespace
@@ -160,6 +181,9 @@ std::string tried_point(const Scenario& scenario, const analysis::Report& report
   };
   for (const std::string& name : {std::string(named::downtime), std::string(named::quorum_infrastructure), analysis::in_bytes(named::throughput_healthy)})
     keep(worst_of(report.metrics, name), name);
+  const analysis::board::Design on_board = serve::as_board_design(scenario, report);
+  for (const char* name : {named::downtime_systemic, named::quorum_systemic, named::survives_zone}) keep(on_board.find(name), name);
+  point.board = tried_row_of(on_board);
   for (const analysis::ScoreRow& row : analysis::score_rows()) {
     if (row.loss)
       point.losses.push_back(outcome_of(row, report.metrics));
@@ -192,6 +216,7 @@ std::optional<TriedComparison> compare_tried(const std::vector<std::string>& poi
     comparison.apart.push_back(why_apart(point, all[shown]));
   }
   comparison.designs = designs_json(tried_designs(all, shown, comparison));
+  comparison.overview = serve::tried_board_json(all, shown, pinned, comparison);
   return comparison;
 }
 

@@ -35,6 +35,7 @@ struct TriedComparison {
   std::vector<std::string> names;
   std::vector<std::string> apart;  // For each point, why it does not compete with the shown one: "another load". Empty if it does.
   std::string designs;             // Of those that compete. See designs_json().
+  std::string overview{};          // See tried_board_json().
 };
 
 // Absent if a text is not a point, or an index is not that of a point.

@@ -1,7 +1,9 @@
 #include "scenarios/serve/tried_text.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <optional>
+#include <string_view>
 
 #include <nlohmann/json.hpp>
 
@@ -41,6 +43,37 @@ void add_loss_metrics(const Json& losses, analysis::Metrics& metrics) {
   }
 }
 
+// Release 0.4.0 wrote only the first five elements, which do not decide a mark.
+std::optional<analysis::LossOutcome> tried_loss_from(const Json& one) {
+  if (one.size() <= 5) return std::nullopt;
+  return analysis::LossOutcome{.seconds = one.at(0).get<double>(),
+                               .share = one.at(1).get<double>(),
+                               .lost_s = optional_at(one, 2).value_or(HUGE_VAL),
+                               .is_lower_bound = one.at(3).get<bool>(),
+                               .cause = text_at(one, 5),
+                               .reason = text_at(one, 4),
+                               .worker_wait_s = optional_at(one, 7).value_or(0),
+                               .ends_early = one.at(6).get<bool>()};
+}
+
+Json tried_row_json(const TriedRow& row) {
+  Json targets = Json::array();
+  for (const analysis::board::Target& one : row.terms.targets) targets.push_back({one.metric, one.value, one.is_minimum});
+  const bool has_own_places = std::string_view(row.terms.places.zone) == analysis::own_places.zone;
+  return Json::array({targets, has_own_places, row.terms.commands, row.terms.load_per_s, row.terms.is_systemic_assumed, row.verdict, row.remark,
+                      row.is_ruled_out, optional_json(row.tested_per_s)});
+}
+
+TriedRow tried_row_from(const Json& all) {
+  TriedRow row{.verdict = text_at(all, 5), .remark = text_at(all, 6), .is_ruled_out = all.at(7).get<bool>(), .tested_per_s = optional_at(all, 8)};
+  for (const Json& one : all.at(0)) row.terms.targets.push_back({text_at(one, 0), one.at(1).get<double>(), one.at(2).get<bool>()});
+  if (all.at(1).get<bool>()) row.terms.places = analysis::own_places;
+  row.terms.commands = text_at(all, 2);
+  row.terms.load_per_s = all.at(3).get<double>();
+  row.terms.is_systemic_assumed = all.at(4).get<bool>();
+  return row;
+}
+
 TriedDesign tried_from(const Json& all) {
   TriedDesign point{.scenario = text_at(all, 0), .parts = {}, .row = {}, .commands = text_at(all, 6), .bill_lacks = text_at(all, 7), .broker = text_at(all, 9)};
   point.product = text_at(all, 10);
@@ -60,6 +93,8 @@ TriedDesign tried_from(const Json& all) {
                                  .band_high = optional_at(one, 6),
                                  .origin = analysis::origin_of(text_at(one, 8)).value_or(analysis::Origin::unknown)});
   add_loss_metrics(all.at(8), point.row.metrics);
+  for (const Json& one : all.at(8)) point.losses.push_back(tried_loss_from(one));
+  if (all.size() > 13) point.board = tried_row_from(all.at(13));
   for (const Json& one : all.at(4))
     point.row.alarms.push_back({analysis::alarm_kind_of(text_at(one, 0)).value_or(analysis::Alarm::Kind::warning), {}, text_at(one, 1)});
   for (const Json& one : all.at(5))
@@ -79,9 +114,10 @@ std::string tried_text(const TriedDesign& point) {
   for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
   Json losses = Json::array();
   for (const std::optional<analysis::LossOutcome>& one : point.losses)  // JSON has null for an infinite number.
-    losses.push_back(one ? Json::array({one->seconds, one->share, one->lost_s, one->is_lower_bound, one->reason}) : Json());
+    losses.push_back(one ? Json::array({one->seconds, one->share, one->lost_s, one->is_lower_bound, one->reason, one->cause, one->ends_early, one->worker_wait_s})
+                         : Json());
   const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands,
-                                point.bill_lacks, losses, point.broker, point.product, point.load, point.dollar});
+                                point.bill_lacks, losses, point.broker, point.product, point.load, point.dollar, tried_row_json(point.board)});
   return all.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

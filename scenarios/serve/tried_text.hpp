@@ -5,11 +5,20 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/board/design.hpp"
 #include "scenarios/report/designs.hpp"
 #include "scenarios/serve/tried.hpp"
 #include "analysis/report/scorecard/scorecard.hpp"
 
 namespace nines::scenarios {
+
+// What a design's row on a board needs besides its figures. Points of release 0.4.0 lack it.
+struct TriedRow {
+  analysis::board::Terms terms{};  // Without the product's words, and only with the targets of the usual columns.
+  std::string verdict{}, remark{};
+  bool is_ruled_out = false;
+  std::optional<double> tested_per_s{};
+};
 
 struct TriedDesign {
   std::string scenario;  // Its name.
@@ -19,9 +28,10 @@ struct TriedDesign {
   std::string bill_lacks{};       // ", without licence"
   std::string broker{};           // What its product calls one.
   std::string product{}, load{};  // They are only compared, never shown.
-  // For each loss of the scorecard. They take less room than metrics, and read_tried() turns them into those of `row`.
+  // For each loss of the scorecard. They take less room than metrics, and read_tried() adds their metrics to `row`.
   std::vector<std::optional<analysis::LossOutcome>> losses{};
   double dollar = 0;  // One USD in the currency of its bill; 0: not known.
+  TriedRow board{};
 };
 
 std::string tried_text(const TriedDesign& point);

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "analysis/report/board/differences.hpp"
 #include "analysis/report/board/parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -44,6 +45,12 @@ std::optional<std::pair<double, double>> downtimes_apart(const Design& from, con
   return told_apart(from, to, named::downtime, {0.05, 1});
 }
 
+std::optional<std::pair<double, double>> quorum_losses_apart(const Design& from, const Design& to) {
+  return told_apart(from, to, named::quorum_infrastructure, {0.1, 0});
+}
+
+constexpr Margin throughput_matters{0.05, 0};
+
 class Changes {
  public:
   Changes(const Design& from, const Design& to, std::span<const std::string> varied) : from_(from), to_(to) {
@@ -79,6 +86,15 @@ class Changes {
     std::vector<Change> found;
     for (const Change& one : all_)
       if (!one.is_gain && (found.empty() || (found.size() == 1 && one.weight < weight_of_data)))
+        found.push_back(one);
+    return found;
+  }
+
+  // Up to three gains, or losses, from the largest on. Only the first may be about what is survived.
+  std::vector<Change> largest(bool are_gains) const {
+    std::vector<Change> found;
+    for (const Change& one : all_)
+      if (one.is_gain == are_gains && found.size() < 3 && (found.empty() || one.weight < weight_of_data))
         found.push_back(one);
     return found;
   }
@@ -137,7 +153,7 @@ class Changes {
 
   // The downtime includes them, so they weigh half.
   void add_quorum_loss() {
-    const auto rates = told_apart(from_, to_, named::quorum_infrastructure, {0.1, 0});
+    const auto rates = quorum_losses_apart(from_, to_);
     if (!rates || rates->first <= 0 || rates->second <= 0) return;
     const auto [was, is] = *rates;
     std::string before = interval_said(was);
@@ -152,7 +168,7 @@ class Changes {
 
   void add_throughput() {
     const auto was = from_.value(named::throughput_healthy), is = to_.value(named::throughput_healthy);
-    if (!was || !is || *was <= 0 || !Margin{0.05, 0}.is_exceeded(*was, *is)) return;
+    if (!was || !is || *was <= 0 || !throughput_matters.is_exceeded(*was, *is)) return;
     const double ratio = *is / *was;
     const std::string by =
         ratio >= 3 ? said(ratio) + " times the"
@@ -218,7 +234,65 @@ const Design* base_of(const Design& design, const Shown& shown) {
   return best;
 }
 
+Difference cost_difference(const Design& from, const Design& to) {
+  const auto was = price_of(from), is = price_of(to);
+  if (!was || !is || currency_of(from) != currency_of(to)) return {};
+  if (*was == *is) return {"the same"};
+  return {money_said(std::fabs(*is - *was), currency_of(to)) + (*is > *was ? " more" : " less"), *is < *was};
+}
+
+// Of two figures that cannot be told apart.
+Difference no_difference(const Design& from, const Design& to, const char* metric) {
+  const auto was = from.value(metric), is = to.value(metric);
+  if (!was || !is) return {};
+  return {*was == *is ? "the same" : "about the same"};
+}
+
+Difference downtime_difference(const Design& from, const Design& to) {
+  const auto minutes = downtimes_apart(from, to);
+  if (!minutes) return no_difference(from, to, named::downtime);
+  const auto [was, is] = *minutes;
+  return {said(std::fabs(as_printed(is) - as_printed(was))) + (is > was ? " min more" : " min less"),
+          is < was};
+}
+
+Difference quorum_difference(const Design& from, const Design& to) {
+  const auto rates = quorum_losses_apart(from, to);
+  if (!rates) return no_difference(from, to, named::quorum_infrastructure);
+  const auto [was, is] = *rates;
+  return {was > 0 ? "was once in " + interval_said(was) : "was never", is < was};
+}
+
+Difference throughput_difference(const Design& from, const Design& to) {
+  const auto was = from.value(named::throughput_healthy), is = to.value(named::throughput_healthy);
+  if (!was || !is || !throughput_matters.is_exceeded(*was, *is))
+    return no_difference(from, to, named::throughput_healthy);
+  return {"was " + carried_said(*was, from.command_bytes), *is > *was};
+}
+
 }  // namespace
+
+std::array<Difference, usual_columns> differences_of(const Design& from, const Design& to) {
+  return {cost_difference(from, to), downtime_difference(from, to), quorum_difference(from, to),
+          throughput_difference(from, to)};
+}
+
+std::string trade_said(const Design& from, const Design& to) {
+  const Changes changes(from, to, {});
+  const std::string price = cost_difference(from, to).words,
+                    gains = listed(texts_of(changes.largest(true), &Change::clause)),
+                    losses = listed(texts_of(changes.largest(false), &Change::clause));
+  std::vector<std::string> all;
+  if (!price.empty()) all.push_back("It costs " + price + '.');
+  if (!gains.empty()) all.push_back("It " + gains + '.');
+  if (!losses.empty()) all.push_back((gains.empty() ? "It " : "But it ") + losses + '.');
+  const Difference down = downtime_difference(from, to);
+  if (gains.empty() && losses.empty())
+    all.emplace_back("It has no measurable gain or loss.");
+  else if (!down.is_better && !down.words.empty())
+    all.push_back("Its downtime is " + down.words + '.');
+  return fmt::format("{}", fmt::join(all, " "));
+}
 
 bool is_down_less(const Design& one, const Design& other) {
   const auto minutes = downtimes_apart(one, other);

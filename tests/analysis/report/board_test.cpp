@@ -10,8 +10,10 @@
 #include <gtest/gtest.h>
 
 #include "analysis/report/board/design.hpp"
+#include "analysis/report/board/differences.hpp"
 #include "analysis/report/board/views.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/failure_cause.hpp"
 #include "analysis/stats/known_metrics.hpp"
 
@@ -92,6 +94,40 @@ TEST(Marks, FollowTheCauseTheTimeAndTheLostData) {
   endless.is_lower_bound = true;
   EXPECT_FALSE(survives(endless));
   EXPECT_FALSE(survives(loss(5, election, 1)));
+}
+
+TEST(Differences, AreThoseOfThePrintedFigures) {
+  const board::Design one = Sample{"one", 509.4, 94.4, false}.design(), three = Sample{"three", 793.6, 62.6}.design();
+  const auto all = board::differences_of(one, three);
+  EXPECT_EQ(all[board::cost_column].words, money_said(285, "USD") + " more");
+  EXPECT_EQ(all[board::cost_column].is_better, false);
+  EXPECT_EQ(all[board::downtime_column].words, "31 min less");
+  EXPECT_EQ(all[board::downtime_column].is_better, true);
+  EXPECT_EQ(all[board::throughput_column].words, "the same");
+  EXPECT_EQ(board::trade_said(one, three), "It costs " + money_said(285, "USD") + " more. It survives a zone and saves 31 min of downtime a year.");
+  EXPECT_THAT(board::trade_said(three, one), HasSubstr(" less. It does not survive a zone and is down 31 min more a year."));
+}
+
+TEST(Differences, CallNoFigureBetterThatCannotBeToldApart) {
+  const board::Design one = Sample{.name = "one", .minutes = 60, .error = 10}.design();
+  const board::Design other = Sample{.name = "other", .minutes = 70, .error = 10, .throughput = 300, .currency = "EUR"}.design();
+  const auto all = board::differences_of(one, other);
+  EXPECT_EQ(all[board::cost_column].words, "");
+  EXPECT_EQ(all[board::downtime_column].words, "about the same");
+  EXPECT_EQ(all[board::downtime_column].is_better, std::nullopt);
+  EXPECT_EQ(board::trade_said(one, other), "It sustains 50 % more load. Its downtime is about the same.");
+}
+
+TEST(Differences, AreMirroredInTheOtherDirection) {
+  std::mt19937_64 random(5);
+  const std::vector<Sample> samples = drawn_samples(random);
+  for (const Sample& one : samples)
+    for (const Sample& other : samples) {
+      const auto there = board::differences_of(one.design(), other.design()), back = board::differences_of(other.design(), one.design());
+      for (std::size_t c = 0; c < there.size(); ++c) {
+        EXPECT_EQ(there.at(c).is_better == true, back.at(c).is_better == false);
+      }
+    }
 }
 
 TEST(Board, NamesTwoDesignsIfTheCheapestIsFragile) {
