@@ -60,8 +60,8 @@ async function visit(browser, downloads) {
   await button('Save the scenario').click();
   const saved = await first_file_in(downloads),
     printed = spawnSync(process.env.NINES, ['run', saved, '--method', 'exact'], {encoding: 'utf8'}).stdout,
-    [cost, availability] = await tiles(page);
-  check(printed.includes(cost) && printed.includes(availability), `nines run does not print ${cost} and ${availability}: ${printed}`);
+    [cost, downtime] = await tiles(page);
+  check(printed.includes(cost) && printed.includes(downtime), `nines run does not print ${cost} and ${downtime}: ${printed}`);
 
   const policy = await page.locator('meta[http-equiv]').getAttribute('content'),
     sources = policy.split(';').flatMap(rule => rule.trim().split(' ').slice(1));

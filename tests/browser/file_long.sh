@@ -24,4 +24,6 @@ offline env HOME="$saved" node "$here/file.mjs" "$saved"   # Firefox refuses a h
 offline node "$here/file_figures.mjs"
 offline sh "$here/serve_test.sh"
 offline sh "$here/own_cluster_test.sh"
+offline sh "$here/overview_test.sh"
+offline env HOME="$saved" node "$here/serve_overview.mjs" "$saved" firefox
 offline env HOME="$saved" node "$here/serve_jobs.mjs" firefox

@@ -2,7 +2,7 @@
 import {spawnSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_keyboard, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {loss_rows, open_served, proposed, reloaded, saved_file, settled, start_server, tiles, view_tab} from './served.mjs';
+import {loss_rows, open_served, proposed, reloaded, saved_file, settled, start_server, tiles, tried_rows, view_tab} from './served.mjs';
 
 const folder = process.argv[2],
   url = await start_server(),
@@ -49,12 +49,16 @@ async function check_saved_scenario(page, user) {
   await saved_file(page, folder, () => user.press(button(page, 'Save the scenario')));
   is(page, await texts(page, '#take pre'), ['nines run design.yaml --method exact'], 'the command');
   const printed = spawnSync(process.env.NINES, ['run', 'design.yaml', '--method', 'exact'], {cwd: folder, encoding: 'utf8'}).stdout.replace(/\s+/g, ' '),
-    [labels, figures] = [await texts(page, '.tiles dt'), await tiles(page)],
+    figures = await tiles(page),
+    further = await page.locator('.further > div').evaluateAll(all => all.map(tile => `${tile.querySelector('dt').firstChild.data} ${tile.querySelector('.value').textContent}`)),
+    [availability] = (await texts(page, '[data-row=availability]'))[0].match(/[\d.]+ %(?=;)/),
+    [, quorum_losses] = (await texts(page, '[data-row=quorum_loss]'))[0].match(/; (.*) with operator errors/),
+    main = [`Cost ${figures[0]}`, `Availability ${availability}: ${figures[1]}`, `Quorum loss ${quorum_losses}`, `Throughput ${figures[3]}`],
     lines = await page.locator('.whole-answer li').evaluateAll(all => all.map(line => [...line.children].map(part => part.textContent).join(' ')));
   const losses = await loss_rows(page);
   check(figures.length === 9 && lines.length >= 6 && losses.length >= 5, `the page shows ${figures.length} figures, ${lines.length} lines and ${losses.length} losses`);
   // A label that continues a line of the terminal is in lower case.
-  for (const shown of [...labels.map((label, i) => `${label} ${figures[i]}`), ...lines, ...losses])
+  for (const shown of [...main, ...further, ...lines, ...losses])
     check(printed.toLowerCase().includes(shown.replaceAll('\u00a0', ' ').toLowerCase()), `nines run does not print "${shown}": ${printed}`);
 }
 
@@ -68,9 +72,9 @@ async function meeting(page, user) {
   is(page, await page.locator('.picture .node').count(), 5, 'nodes in the picture');
   const [was, now] = [before, await tiles(page)].map(all => +all[0].replace(/\D/g, '')),
     more = (await texts(page, '.tiles .change'))[0];
-  check(now > was && Math.abs(parseInt(more) - (now - was)) <= 1 && more.endsWith('USD more'), `from ${was} to ${now} USD is not "${more}"`);
-  await shows(page, '.tried .scores tr.chosen', /5 brokers/);
-  is(page, await page.locator('.tried .panel').first().locator('.point').count(), await page.locator('.tried .scores tbody tr').count(), 'points');
+  check(now > was && more === `${now - was} USD more`, `from ${was} to ${now} USD is not "${more}"`);
+  await shows(page, '.tried .named th', /5 brokers/);
+  is(page, await page.locator('.plot .point:not(.neighbour)').count(), (await tried_rows(page)).length, 'points');
 
   await user.open_view('Break it');
   await user.press(page.locator('#break').getByRole('button', {name: 'Zone b'}));
@@ -129,7 +133,7 @@ check(/clusterSize/.test(readFileSync(await saved_file(wide, folder, () => butto
 check(/nines-report/.test(readFileSync(await saved_file(wide, folder, () => button(wide, 'Save the page').click()), 'utf8')), 'the page');
 
 // A reload keeps the designs, the pin, the fault, the requirements and the paper.
-const design_texts = () => texts(wide, '#design :is(h1, .tiles, .pinning, .tried table)'),
+const design_texts = () => texts(wide, '#design :is(h1, .tiles, .pinning, .tried .is-tried)'),
   before = await design_texts();
 await reloaded(wide);
 is(wide, await design_texts(), before, 'the design after a reload');

@@ -1,7 +1,7 @@
 // Texts, mistakes and cancelled requests on the page of `nines serve`: node serve_edits.mjs FOLDER.
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {loss_rows, open_served, reloaded, saved_file, settled, start_server, tiles, view_tab, work_stopped} from './served.mjs';
+import {loss_rows, open_served, reloaded, saved_file, settled, start_server, tiles, tried_rows, view_tab, work_stopped} from './served.mjs';
 
 const browser = await launch(),
   page = await open_served(browser, await start_server(), {motion: 'no-preference'}),
@@ -20,12 +20,13 @@ const first = await tiles(page);
 await done(field('Backups').selectOption('1h'));
 await shows(page, '.losses .was.good', /^was all, no backup$/);
 await has_loss(/^region destroyed .* up to 6\d min$/);
-check((await page.locator('#design .losses').evaluate(table => table.getBoundingClientRect().bottom + scrollY)) <= 900, 'the losses are not on the first screen');
-is(page, await texts(page, '.tried .figure text:has-text("Hollow")'), [], 'the key for designs that are beaten');
+await shows(page, '.pinning', /loses at most 6\d min of data if a region is destroyed/);
 await field('Backups').selectOption('none');
 await done(set('Zones in each', '1'));
 await shows(page, '#design .losses tr:has(.was.bad)', /^zone.*all for [\d.]+ h.*was \d+ % for [\d.]+ s/);
-await shows(page, '.tried .design-losses > *', /^What each failure does$/, /Zone fails.*1 zoneall for [\d.]+ h/);
+await shows(page, '.pinning', /does not survive a zone/);
+await shows(page, '.marks li', /^Zone fails ✗ [\d.]+ h$/);
+await shows(page, '.tried .is-tried', /1 zone.*✓ [\d.]+ s✗ [\d.]+ h✗ [\d.]+ h/);
 await done(set('Zones in each', '3'));
 
 // A new request cancels the previous one, and so does the button.
@@ -55,21 +56,22 @@ is(page, await field('Brokers').inputValue(), '4', 'brokers in two regions');
 await shows(page, '#design-brokers-about', /Changed too, from 3/);
 is(page, await texts(page, '#design-regions-about'), [''], 'the note at the changed field');
 await done(set('Regions', '1'));
-is(page, [await field('Brokers').inputValue(), await page.locator('.tried .scores tbody tr').count()], ['3', 3], 'brokers and designs');
+is(page, [await field('Brokers').inputValue(), (await tried_rows(page)).length], ['3', 3], 'brokers and designs');
 
 // The pin moves, and a point of the chart opens its design.
 await done(button('Pin this design').click());
-await done(page.locator('.tried .panel').first().locator('[data-row="0"]').click());
+await done(page.locator('.plot .label', {hasText: /^A/}).click());
 is(page, await tiles(page), first, 'the first design');
 await shows(page, '.pinning', /2 partitions/);
 await done(button('Forget the others').click());
-is(page, await page.locator('.tried .scores tbody tr').count(), 2, 'designs that are kept');
+is(page, (await tried_rows(page)).length, 2, 'designs that are kept');
 
 // Other products have their own nouns, and several clusters have no fields.
 await done(field('Start from').selectOption('etcd-three-zones'));
 is(page, await field('Members').inputValue(), '3', 'members of etcd');
 await done(field('Start from').selectOption('camunda-management-three'));
 await shows(page, '#design .sidebar .hint:visible', /several clusters/);
+await page.evaluate(() => scrollTo(0, 0)); // Otherwise text may lie under the tabs.
 await check_layout(page);
 
 // Pasted values are imported, and the browser keeps none of their secrets. Nothing is expected of them, and they do not spread the brokers.

@@ -78,12 +78,13 @@ async function helm_values(page, user) {
 async function strimzi(page, user) {
   await user.paste(own_file('strimzi.yaml'));
   await shows(page, '#design h1', /kafka-4: 6 brokers.*12 partitions, 1 replica/);
-  await shows(page, '.tiles > div', /^Without a zone0 MB\/s/);
+  await shows(page, '.tiles > div', /^Without a zone▲0 MB\/s/);
+  await page.locator('.judgement > summary').click();
   is(page, (await page.locator('#design').innerText()).split('every restart of a broker').length - 1, 1, 'how often the alarm appears');
   await user.fill('.deciding', {Replicas: '3'});
   await user.fill('.sidebar > .fields', {'Minimum in sync': '2', 'Zones in each': '3'});
   await shows(page, '.losses .was.good', /was all, no backup/);
-  await shows(page, '.tiles .change', /^was 0 MB\/s/);
+  await shows(page, '.tiles .change', /^Better: was 0 MB\/s/);
   await ends_well(page, user, /^Cheapest: What I have/);
 }
 
@@ -135,8 +136,8 @@ async function growth(page, user) {
 // The brokers meet the target, but cuts between the sites fail more requests than it allows.
 async function three_sites(page, user) {
   await user.paste(own_file('sites.yaml'));
-  await shows(page, '#design .verdict', /^✓ It meets every requirement: .*\. But fewer than 99.95\s% of the requests succeed\.$/);
-  await shows(page, '.tiles .short', /^99\.9[0-4]/);
+  await shows(page, '#design .verdict', /^✓ It meets every requirement.*\. But fewer than 99.95\s% of the requests succeed\.$/);
+  await shows(page, '.tiles .poor .value', /^99\.9[0-4]/);
   await proposed(page);
   await shows(page, '.causes .hint', /network cuts between sites/);
   check(!/zone|region|hall/.test((await texts(page, '.failures td, .failures th')).join(' ')), 'a hall has a row next to its site');

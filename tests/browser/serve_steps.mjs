@@ -1,7 +1,7 @@
-// The first screen of `nines serve`, its proposals, its letters and its address: node serve_steps.mjs.
+// The reasons in `nines serve`, its proposals, its letters and its address: node serve_steps.mjs.
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
-import {is_file, open_served, proposed, reloaded, settled, start_server, tiles, view_tab} from './served.mjs';
+import {is_file, open_served, proposed, reloaded, settled, start_server, tiles, tried_rows, view_tab} from './served.mjs';
 
 const browser = await launch(),
   url = await start_server(),
@@ -11,12 +11,10 @@ const browser = await launch(),
   field = name => page.locator('#design .sidebar > :is(.start, .fields)').getByLabel(name, {exact: true}),
   done = async action => action.then(() => settled(page)),
   set = (name, value) => done(field(name).fill(value).then(() => field(name).press('Enter')));
-const letters = () => page.locator('.tried .scores tbody tr').evaluateAll(rows => rows.map(row => `${row.cells[0].textContent} ${row.cells[1].textContent}`));
+const letters = () => tried_rows(page);
 
-// The answer, its reasons and the best changes are on the first screen of a laptop.
+// The reasons add up to the answer. serve_overview.mjs checks the first screen.
 await proposed(page);
-for (const part of ['.tiles', '.failures', '.causes', '.costs', '.steps', '#design-target'])
-  check((await page.locator(part).evaluate(node => node.getBoundingClientRect().bottom)) <= 768, `${part} is not on the first screen`);
 await shows(page, '.causes li', /operator errors[\d.]+ min/);
 const first = await tiles(page),
   billed = (await texts(page, '.costs .value')).reduce((sum, text) => sum + parseInt(text), 0);
@@ -27,7 +25,7 @@ is(page, await page.locator('#library optgroup[label="Camunda: platforms"] [valu
 is(page, page.url(), `${home}#from=camunda-three-zones`, 'the address');
 await done(page.getByRole('button', {name: /^Apply: copy the data/}).click());
 is(page, await field('Recovery plan').inputValue(), 'cold', 'the proposed plan');
-await shows(page, '.tiles .good', /less downtime/);
+await shows(page, '[data-row=availability] .better', /^Better: \d+ min less$/);
 const [link, improved] = [page.url(), await tiles(page)];
 await done(page.goBack());
 is(page, await tiles(page), first, 'the design after Back');
@@ -50,7 +48,7 @@ await shows(page, '.idle', /1 of the 6 brokers holds no replica/);
 await done(button('Use 6 partitions').click());
 is(page, await page.locator('.idle').count(), 0, 'notes on idle brokers');
 is(page, await letters(), ['A camunda-three-zones', 'B backups every 24h, cold standby', 'C 1 zone', 'E 6 brokers', 'F 6 brokers, 6 partitions'], 'letters');
-is(page, (await texts(page.locator('.tried .panel').first(), '.label')).flatMap(text => text.split(', ')).sort(), [...'ABCEF'], 'letters in the chart');
+is(page, (await texts(page, '.plot .point:not(.neighbour) .label')).map(text => text[0]).sort(), [...'ABCEF'], 'letters in the chart');
 await shows(page, '.apart li', /^D50\/s has another load$/);
 await page.evaluate(() => scrollTo(0, 0));
 await check_layout(page);

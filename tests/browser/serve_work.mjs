@@ -53,10 +53,10 @@ is(page, await asks_before_closing(page), true, 'the question before saving');
 const work = await saved_work(page);
 is(page, await asks_before_closing(page), false, 'the question after saving');
 
-const [cost, availability] = await tiles(page),
+const [cost, downtime] = await tiles(page),
   input = JSON.parse(work).designs[1].scenario,
   printed = spawnSync(process.env.NINES, ['run', '-', '--method', 'auto'], {input, encoding: 'utf8'}).stdout;
-check(printed.includes(cost) && printed.includes(availability), `nines run does not print ${cost} and ${availability}: ${printed}`);
+check(printed.includes(cost) && printed.includes(downtime), `nines run does not print ${cost} and ${downtime}: ${printed}`);
 
 const paper = readFileSync(await saved_file(page, folder, () => user.press('Save the paper')), 'utf8');
 await user.tab('Take it away');

@@ -76,10 +76,16 @@ export async function settled(page) {
   await page.evaluate(() => new Promise(done => after_paint(() => after_paint(done))));
 }
 
+// Waits until the chart has the neighbours of the shown design too.
+export const surveyed = page => settled(page).then(() => page.locator('.plot[aria-busy=false]').waitFor());
+
 export const proposed = page => settled(page).then(() => page.locator('.steps .searching').waitFor({state: 'detached'}));
 
 export const view_tab = (page, name) => page.getByRole('tab', {name, exact: true});
 export const tiles = page => texts(page, '.tiles .value');
+// "A camunda-three-zones" for each tried design of the board, in the order of their letters.
+export const tried_rows = page =>
+  page.locator('.tried .is-tried th').evaluateAll(all => all.map(one => ['.letter', '.label'].map(part => one.querySelector(part).textContent).join(' ')).sort());
 export const loss_rows = page =>
   page.locator('#design .losses tbody tr').evaluateAll(rows => rows.map(row => [...row.cells].map(cell => (cell.firstChild?.data ?? '').replaceAll('\u00a0', ' ')).join(' ')));
 

@@ -3,7 +3,13 @@ const own_name = 'What I have',
   advice_name = 'Advice';
 
 // These say what is asked of a design, and make no other design of it.
-const demand_fields = ['load', 'tasks', 'target', 'rtt', 'key:cluster.load.busyHours', 'key:costs.convertTo'];
+const demand_fields = ['load', 'tasks', 'target', 'key:cluster.load.busyHours', 'key:costs.convertTo'];
+
+/**
+ * A distance is a fact about the places, so it corrects a design too.
+ * @param {string} field
+ */
+const is_demand = field => demand_fields.includes(field) || /^(rtt|key:topology\.distances)/.test(field);
 
 const candidates = () => kept.tried.filter(one => one.name);
 
@@ -35,7 +41,7 @@ const is_example = ({recipe}) => Boolean(recipe.library) && recipe.changes.lengt
 function give_usual_name({before, shown, origin, fields = []}) {
   const earlier = name_of_design(before?.id);
   if (name_of_design(shown.id)) return;
-  const is_correction = origin === 'assumed' || (fields.length > 0 && fields.every(one => demand_fields.includes(one)));
+  const is_correction = origin === 'assumed' || (fields.length > 0 && fields.every(is_demand));
   if (origin === 'advice') {
     if (before && !earlier && !is_example(before) && before.product === shown.product) name_design(before.id, free_name('My design'));
     name_design(shown.id, free_name(advice_name));

@@ -1,6 +1,7 @@
 // The view "Compare": the candidates side by side, and their decision paper.
 import {name_design, name_field} from './candidates.mjs';
 import {still_assumed} from './controls.mjs';
+import {distinct_words} from './survey.mjs';
 
 /**
  * @typedef {{headings: {title: string}[], rows: string[][], notes: string[]}} SideBySide
@@ -10,40 +11,66 @@ import {still_assumed} from './controls.mjs';
  * @property {boolean} has_same_terms
  */
 
-// The shown design takes part even if it has no name.
-const entrants = () => kept.tried.filter(one => one.name || one.id === kept.shown?.id);
+// The shown design takes part even if it has no name. So does the pinned one, if the tiles compare with it.
+const entrants = () =>
+  kept.tried.filter(one => one.name || one.id === kept.shown?.id || (one.id === kept.pinned && comparison?.overview.since_pinned));
 
-/** @param {Tried} one */
-const title_of = one => one.name ?? `Design ${one.letter}`;
+/**
+ * A design without a name is called by its letter, and by what distinguishes it if that is short.
+ * @param {Tried} one
+ */
+function title_of(one) {
+  const words = reworded(distinct_words(one, entrants()));
+  return one.name ?? `Design ${one.letter}${words && words.length <= 24 ? ` (${words})` : ''}`;
+}
 
 /**
  * Gives the others the load and the requirements of one candidate: all of them, or none.
  * @param {Tried} model
+ * @param {Tried[]} all
  * @returns {Promise<Problem[]>}
  */
-async function share_demands(model) {
+async function share_demands(model, all) {
   /** @type {Answered<Design>} */
   const {answer, errors = []} = await ask_design(model.recipe);
   if (!answer) return errors;
+  /** @type {(one: Tried) => Promise<Answered<Design>>} */
+  const with_demands = ({recipe}) => ask_design({...recipe, changes: [...recipe.changes, ...answer.demands]});
+  // The demands also write defaults, such as the currency. A design that equals the model ends up as this one.
+  const {answer: twin, errors: refusal = []} = await with_demands(model);
+  if (!twin) return refusal;
   /** @type {Map<string, ReturnType<typeof tried_entry>>} */
   const changed = new Map();
-  for (const one of entrants().filter(other => other.id !== model.id)) {
-    /** @type {Answered<Design>} */
-    const {answer: design, errors: all} = await ask_design({...one.recipe, changes: [...one.recipe.changes, ...answer.demands]});
-    if (!design) return [{what: `Nothing was changed. ${title_of(one)}: ${all?.[0].what ?? 'cancelled'}`}];
-    if ([model, ...changed.values()].some(other => other.id === design.id))
+  let pinned = kept.pinned;
+  for (const one of all.filter(other => other.id !== model.id)) {
+    const {answer: design, errors: reasons} = await with_demands(one);
+    if (!design) return [{what: `Nothing was changed. ${title_of(one)}: ${reasons?.[0].what ?? 'cancelled'}`}];
+    const id = design.id === twin.id ? model.id : design.id,
+      is_repeated = [model, ...changed.values()].some(other => other.id === id);
+    if (is_repeated && (one.name || one.id !== kept.pinned))
       return [{what: `Nothing was changed, because ${title_of(one)} would equal another candidate. Remove it first`}];
-    changed.set(one.id, tried_entry(design));
+    if (one.id === kept.pinned) pinned = id;
+    if (!is_repeated) changed.set(one.id, tried_entry(design));
   }
   // Each keeps its letter, its name and its place.
   const ids = [...changed.values()].map(one => one.id),
     shown = changed.get(kept.shown?.id ?? '');
   keep({
     tried: kept.tried.filter(one => changed.has(one.id) || !ids.includes(one.id)).map(one => ({...one, ...changed.get(one.id)})),
-    pinned: changed.get(kept.pinned ?? '')?.id ?? kept.pinned,
+    pinned,
+    is_pin_chosen: kept.is_pin_chosen || (pinned !== kept.pinned && !changed.has(kept.pinned ?? '')),
   });
   if (shown) await open_design(shown.recipe, 'tried');
   return [];
+}
+
+// Gives the pinned design and the candidates of the shown product its load and its requirements.
+async function share_load() {
+  const shown = kept.tried.find(one => one.id === kept.shown?.id),
+    others = kept.tried.filter(one => one.product === shown?.product && (one.name || one.id === kept.pinned));
+  const problems = shown ? await undisturbed(() => share_demands(shown, others), '#views') : [];
+  await change_tried({});
+  return problems;
 }
 
 /** @param {Tried} one */
@@ -52,10 +79,11 @@ function candidate_card(one) {
   async function open() {
     if (await open_design(one.recipe, 'tried')) open_view('design', 'with focus');
   }
-  const save = () => save_file(`${name.toLowerCase().replace(/[^\p{L}\d]+/gu, '-')}.yaml`, 'text/yaml', one.text);
+  const save = () => save_file(`${name.toLowerCase().replace(/[^\p{L}\d]+/gu, '-').replace(/-$/, '')}.yaml`, 'text/yaml', one.text);
   async function remove() {
     const other = entrants().find(rival => rival.id !== one.id);
     name_design(one.id, '');
+    if (other && one.id === kept.pinned) keep({pinned: other.id, is_pin_chosen: true});
     await (other && one.id === kept.shown?.id ? open_design(other.recipe, 'tried') : change_tried({}));
   }
   /** @type {(text: string, act: () => unknown) => HTMLElement} */
@@ -92,7 +120,7 @@ function compare_view() {
   /** @param {Tried} model */
   async function share(model) {
     is_sharing = true;
-    const problems = await undisturbed(() => share_demands(model), '#views');
+    const problems = await undisturbed(() => share_demands(model, entrants()), '#views');
     is_sharing = false;
     await change_tried({});
     show_errors(errors, problems);
@@ -137,11 +165,11 @@ function compare_view() {
     refill(result, el('div', {class: 'buttons'}, action('Compare again', update)));
   }
   when('compared', update);
-  const hint = 'These are the designs with a name, and the one under "Design". To add one, change a design there and name it, or get advice.';
+  const hint = 'These are the designs with a name, the shown one and the pinned one. To add another, name it under "Design", or get advice.';
   return {
     node: el('div', null, el('h1', null, 'Your candidates'), el('p', {class: 'hint'}, hint), cards, errors, result),
     enter: () => settle().then(update),
   };
 }
 
-export {compare_view};
+export {compare_view, share_load};

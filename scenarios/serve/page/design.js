@@ -1,5 +1,5 @@
 'use strict';
-// The view "Design": the fields, the figures with their differences, their reasons, the best changes, the picture, and the designs that were tried.
+// The view "Design": its fields, notes and table of failures, and the layout of all its parts.
 
 // Its first entry stands for a design that is not in the library, so that the unchanged scenario can be chosen again.
 function library_menu() {
@@ -49,11 +49,6 @@ function design_sidebar({paste, settings}) {
   );
 }
 
-function with_small_unit(figure) {
-  const [, before, amount, unit] = figure.match(/^([a-z ]{1,12} )?([\d.,]+) (.{1,20})$/) ?? [];
-  return amount ? [before && el('span', null, before), amount + ' ', el('span', null, unit)] : tight(figure);
-}
-
 // The verdict on the shown design, and its other alarms. Each view that shows its figures has them.
 function design_verdict() {
   const [verdict, others] = [el('p', {class: 'verdict'}), el('div', {class: 'remarks'})];
@@ -61,7 +56,7 @@ function design_verdict() {
     const {kind, text, requirements} = found.run.design_verdict,
       is_judged = kind !== 'met' || requirements > 0,
       others_said = [];
-    let words = kind === 'met' && is_judged ? text.replace(/(?<=every requirement)\./, () => `: ${listed(kept.shown.required)}.`) : text;
+    let words = text;
     // The verdict has the first sentence of an alarm that decides it. It gets the others too, so that each alarm appears once.
     for (const alarm of kept.shown.brief.alarms.filter(one => !text.includes(one))) {
       const [first] = alarm.split(/(?<=\.) /);
@@ -88,21 +83,13 @@ function incident_note({breakables}) {
   return first && el('p', {class: 'assumed'}, 'These figures are for an average year. ', action("Play this scenario's incident", () => break_place(first.on), {class: 'link'}));
 }
 
-function design_heading(name) {
-  const [verdict, other_alarms] = design_verdict(),
-    [letter, title, against] = [el('span', {class: 'letter'}), el('h1'), el('span')],
-    pin = action('Pin this design', () => kept.shown && pin_design(kept.shown.id));
-  when('shown', ({id, title: words}) => {
+function design_title() {
+  const [letter, title] = [el('span', {class: 'letter'}), el('h1')];
+  when('shown', (/** @type {Design} */ {id, title: words}) => {
     letter.textContent = tried_letter(id);
     title.textContent = words;
   });
-  when('compared', () => {
-    const is_pinned = kept.pinned === kept.shown.id,
-      pinned = kept.shown.recipe.library ? 'Pinned example, to compare with' : 'Pinned: changes are compared with it';
-    against.textContent = is_pinned ? pinned : `Compared with ${tried_letter(kept.pinned)}: ${shortened(tried_name(kept.pinned), 50)}`;
-    pin.setAttribute('aria-disabled', String(is_pinned));
-  });
-  return [el('div', {class: 'titled'}, letter, title, name), el('div', {class: 'judged'}, verdict, el('p', {class: 'pinning'}, against, pin)), other_alarms];
+  return el('div', {class: 'titled'}, letter, title);
 }
 
 /**
@@ -116,22 +103,24 @@ function advised_growth({text, changes}) {
   return changes.length === 0 ? {growth, later_costs} : {growth};
 }
 
+// Notes on the latest change stand above the tiles, where they are seen. The others follow the first screen.
 function design_notes() {
-  const node = el('div', {class: 'remarks'});
+  const [urgent, others] = [el('div', {class: 'remarks'}), el('div', {class: 'remarks'})];
   when('shown', shown => {
     const {imported, changes} = shown.recipe,
       {growth} = advised_growth(shown.recipe),
       is_new = note => !shown.brief.alarms.some(alarm => alarm.includes(note));
+    const own = folded_notes(shown.notes.filter(note => is_new(note) && !imported?.notes.includes(note)), 'the scenario', shown.shows_notes);
+    refill(urgent, shown.idle && idle_note(shown.idle), shown.shows_notes && own);
     refill(
-      node,
-      shown.idle && idle_note(shown.idle),
+      others,
       incident_note(shown),
       growth && verbatim('p', {class: 'assumed'}, `${growth} This design has the later load.`),
       imported && folded_notes(imported.notes.filter(is_new), 'your files as they were imported', changes.length === 0),
-      folded_notes(shown.notes.filter(note => is_new(note) && !imported?.notes.includes(note)), 'the scenario', shown.shows_notes),
+      !shown.shows_notes && own,
     );
   });
-  return node;
+  return {urgent, others};
 }
 
 // The table of failures. A cell says what it was in the pinned design, if that differs.
@@ -144,74 +133,60 @@ function design_losses() {
     for (const {figure, words, mark} of is_uniform ? joined.slice(0, 1) : joined)
       if (words) cell.append(el('small', {class: `was ${mark}`}, tight(is_uniform ? words : `${figure}: ${words}`)));
   }
+  /** @param {object} all */
+  function draw_table(all) {
+    const rows = refill(losses, losses_table(all)).querySelectorAll('tbody tr');
+    for (const {cells} of rows) cells[2].dataset.mark = cells[2].textContent[0];
+    return rows;
+  }
   when('shown', shown => {
-    refill(losses, losses_table(shown.brief.losses));
+    draw_table(shown.brief.losses);
     refill(terms, shown.terms.flatMap(({name, meaning}) => [el('dt', null, name), el('dd', null, sentence(meaning))]));
   });
   when('compared', () => {
     const {alarms: worse, sentences: better} = comparison.differences,
-      rows = refill(losses, losses_table(kept.shown.brief.losses)).querySelectorAll('tbody tr');
+      rows = draw_table(kept.shown.brief.losses);
     refill(safety);
+    if (!comparison?.overview.since_pinned) return;
     // Several clusters may each have their own rows, but only the worst one is compared.
     if (found.clusters.length > 1) return refill(safety, worse.map(text => el('p', {class: 'bad'}, tight(text))), better.map(text => el('p', {class: 'good'}, tight(text))));
     kept.shown.joined_losses.forEach((joined, i) => [0, 1].forEach(part => add_differences(rows[i].cells[2 + part], joined.map(r => comparison.losses[2 * r + part]))));
   });
-  return [losses, safety, el('details', {class: 'terms'}, el('summary', null, 'What the terms mean'), terms)];
-}
-
-function design_tiles() {
-  const tiles = el('dl', {class: 'tiles', 'aria-live': 'polite'}),
-    tile = ({label, figure, note, is_bad}, i) =>
-      el('div', {title: reworded(sentence(kept.shown.terms[i].meaning))}, el('dt', null, label), el('dd', {class: is_bad ? 'value short' : 'value'}, with_small_unit(figure)), el('dd', {class: 'note'}, tight(note)), el('dd', {class: 'change'}));
-  when('shown', () => refill(tiles, kept.shown.tiles.map(tile)));
-  when('compared', () =>
-    tiles.querySelectorAll('.change').forEach((node, i) => {
-      const {words, mark} = comparison.differences.lines[i];
-      node.className = `change ${mark}`;
-      node.textContent = kept.pinned === kept.shown.id ? '' : tight(words);
-    }),
-  );
-  return tiles;
-}
-
-// The report's map. It shows one cluster, and too many brokers do not fit on it.
-function design_picture() {
-  const {picture} = found;
-  if (!cluster.places || found.clusters.length > 1) return installation_picture(picture);
-  const map = places_map(break_place),
-    key = (kind, words) => el('span', null, el('span', {class: 'replica ' + kind}), words),
-    elsewhere = picture.zones.filter(zone => !cluster.places.brokers.some(broker => broker.zone === zone.name));
-  map.show(after_loss(new Set()), new Set());
-  map.node.querySelectorAll('button').forEach(button => button.removeAttribute('aria-pressed'));
-  return el(
-    'div',
-    {class: 'map' + (map.is_crowded ? ' many' : '')},
-    map.node,
-    el('div', {class: 'legend'}, key('leads', 'leads a partition'), key('', 'follows'), el('span', null, 'Choose a place to break it.')),
-    (picture.embedded.length + picture.external.length + elsewhere.length > 0 || picture.backups !== '') && other_parts(picture, elsewhere),
-  );
+  return [box_heading('What each failure does', ''), losses, safety, el('details', {class: 'terms'}, el('summary', null, 'What the terms mean'), terms)];
 }
 
 // `given` has the parts that the modules make: see start.mjs.
 function design_view(given) {
-  const picture = el('div', {class: 'picture'}),
-    details = details_part(),
-    steps = steps_part(),
-    parts = [
-      el('div', {class: 'summary'}, design_heading(given.name)),
-      el('div', {class: 'scorecard'}, design_tiles(), given.assumed, given.deciding, design_notes()),
-      el('div', {class: 'reasons'}, reasons_part(), steps.node),
-      el('div', {class: 'failures'}, design_losses()),
-      el('div', {class: 'results'}, picture, tried_part(), details),
-    ];
-  for (const part of parts) part.hidden = true;
-  when('shown', () => {
-    for (const part of parts) part.hidden = false;
-    refill(picture, design_picture());
-  });
+  const notes = design_notes(),
+    steps = steps_part();
+  const first_screen = el(
+    'div',
+    {class: 'summary'},
+    design_title(),
+    el('div', {id: 'findings'}),
+    el('div', {class: 'judged'}, given.verdict, given.name),
+    notes.urgent,
+    given.tiles.main,
+    given.pinning,
+    el('div', {class: 'overview'}, given.picture, given.chart),
+    given.assumed,
+  );
+  const rest = el(
+    'div',
+    {class: 'results'},
+    given.deciding,
+    notes.others,
+    given.tiles.others,
+    el('div', {class: 'why'}, el('div', {class: 'box failures'}, design_losses()), el('div', {class: 'reasons'}, reasons_part(), steps.node)),
+    given.tried,
+    details_part(),
+  );
+  first_screen.hidden = rest.hidden = true;
+  when('shown', () => (first_screen.hidden = rest.hidden = false));
   function enter() {
     settle();
+    given.survey_soon();
     steps.update();
   }
-  return {node: el('div', {class: 'with-sidebar design'}, parts.slice(0, 2), design_sidebar(given), parts.slice(2)), enter};
+  return {node: el('div', {class: 'with-sidebar design'}, first_screen, design_sidebar(given), rest), enter};
 }

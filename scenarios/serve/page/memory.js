@@ -11,6 +11,8 @@ const kept = {
   own: [], // {key, recipe} of the designs that the address cannot describe.
   pinned: null, // An id of `tried`.
   is_pin_chosen: false, // Until then, the first candidate or design of the shown product is pinned.
+  previous: null, // The letter of the design that was shown before this one.
+  plotted: 1, // The column of the board that the chart shows against the cost.
   drafts: {}, // Texts that are typed and not applied, by the name of their editor.
   fault: null, // {on, seconds}; 0 seconds stand for "to recovery".
   requirements: null, // The form of the advice, by option.

@@ -48,15 +48,18 @@ function reasons_part() {
 
 function details_part() {
   const [answer, causes, explanation, bill] = [el('div', {class: 'whole-answer'}), el('div'), el('div'), el('div')],
+    components = el('div', {class: 'components'}),
     folded = (title, ...content) => el('details', null, el('summary', null, title), content),
     whole_bill = folded('The whole bill', bill);
   when('shown', () => {
     refill(answer, found.question && verbatim('p', {class: 'hint'}, `${found.name}: ${found.question}`), lines(kept.shown.brief.lines));
     refill(causes, of_worst_cluster(downtime_section));
     refill(explanation);
+    refill(components, installation_picture(found.picture));
     refill(bill, cost_section());
     whole_bill.hidden = !bill.firstChild;
   });
   when('explained', explained => refill(explanation, lines(explained.answer.lines)));
-  return el('div', {class: 'in-detail'}, el('h2', null, 'Details'), folded('All causes and weak points', causes, explanation), whole_bill, folded('The answer in words', answer));
+  const parts = [folded('All causes and weak points', causes, explanation), whole_bill, folded('All components', components), folded('The answer in words', answer)];
+  return el('div', {class: 'in-detail'}, el('h2', null, 'Details'), parts);
 }

@@ -1,5 +1,6 @@
 'use strict';
 // Requests, one at a time, and their progress. send_request() carries them: that of server.js, or in nines.html that of ../../web/transport.js.
+/** @type {(AbortController & {name: string}) | null} */
 let running = null; // The AbortController of the request that is under way, with its `name`.
 
 const cancel_request = () => running?.abort('by another request');

@@ -4,6 +4,7 @@
 //   shown      kept.shown is new.
 //   required   kept.requirements are new.
 //   compared   `comparison` is new.
+//   surveyed   The designs of the chart are new. See survey.mjs.
 //   answered   The request {origin, changes} has ended, with `errors` if it failed.
 //   explained  The answer to `explain` for the shown design is known.
 // A recipe says how a design is made: {library or text, changes}. If the text came from an import, `imported` has its notes and assumptions.
@@ -12,10 +13,11 @@ const session = new EventTarget(),
   when = (type, listen) => session.addEventListener(type, event => listen(event.detail));
 /** @type {Setup} */
 let setup; // The server's answer to `start`.
-/** @type {{names: string[]} | null} */
+/** @type {Comparison | null} */
 let comparison = null; // Its answer to `compare`. Null if that is out of date.
 let under_way = null; // {wanted, done}
 
+/** @type {(recipe: Recipe) => string} */
 const recipe_key = ({library, text, changes, imported}) => JSON.stringify([library, text, changes, imported]);
 
 // A map that keeps only its latest entries.
@@ -27,7 +29,7 @@ function recent_answers(most = 50) {
   }
   return {get: key => all.get(key), set};
 }
-const known_designs = recent_answers(); // By their recipes. Going back needs no second simulation.
+const known_designs = recent_answers(100); // By their recipes. Going back needs no second simulation.
 
 // A to Z, then AA.
 const letter_at = index => (index < 26 ? '' : letter_at(Math.floor(index / 26) - 1)) + String.fromCharCode(65 + (index % 26));
@@ -43,21 +45,29 @@ function show_design() {
 }
 
 /** @param {Design} design */
-const tried_entry = ({id, text, recipe, point, product}) => ({id, text, recipe, point, product});
+const tried_entry = ({id, text, recipe, point, product, overview}) => ({id, text, recipe, point, product, parts: overview.parts});
+
+/** @type {(id: string) => string} */
+const tried_name = id => kept.tried.find(one => one.id === id)?.name ?? comparison?.names[kept.tried.findIndex(one => one.id === id)] ?? '';
+/** @type {(id?: string | null) => string | undefined} */
+const tried_letter = id => kept.tried.find(one => one.id === id)?.letter;
 
 // The oldest design gives way, unless it is in use.
-function add_tried(design) {
+/** @type {(design: Design, from?: string) => void} */
+function add_tried(design, from) {
   const entry = tried_entry(design);
   if (kept.tried.some(one => one.id === entry.id)) return keep({tried: kept.tried.map(one => (one.id === entry.id ? {...one, ...entry} : one))});
   const oldest = kept.tried.length >= setup.most_tried && kept.tried.find(one => !is_in_use(one));
-  keep({tried: [...kept.tried.filter(one => one !== oldest), {...entry, letter: letter_at(kept.letters)}], letters: kept.letters + 1});
+  keep({tried: [...kept.tried.filter(one => one !== oldest), {...entry, letter: letter_at(kept.letters), from}], letters: kept.letters + 1});
 }
-const is_in_use = ({id, name}) => name || id === kept.pinned || id === kept.shown.id;
+/** @type {(design: Tried) => boolean} */
+const is_in_use = ({id, name}) => Boolean(name) || id === kept.pinned || id === kept.shown?.id;
 
 async function accept_design(shown, {origin, fields}) {
   const before = kept.shown;
-  add_tried(shown);
-  keep({shown});
+  const from = tried_letter(before?.id);
+  add_tried(shown, fields || origin === 'editor' ? from : undefined);
+  keep({shown, previous: before?.id === shown.id ? kept.previous : (from ?? null)});
   announce('accepted', {before, shown, origin, fields});
   write_address(['start', 'address'].includes(origin) ? 'replaceState' : 'pushState');
   comparison = null;
@@ -97,13 +107,17 @@ async function fetch_design(wanted) {
   return Boolean(answer);
 }
 
+/** @param {{point: string}[]} others They follow the tried designs in the answer. */
+function ask_comparison(others) {
+  const [shown, pinned] = [kept.shown?.id, kept.pinned].map(id => kept.tried.findIndex(one => one.id === id));
+  return ask('compare', {points: [...kept.tried, ...others].map(one => one.point), shown, pinned}, 'Comparing');
+}
+
 // It takes milliseconds. `draw` is called when it has ended, so that new figures and their differences are painted together.
 async function fetch_comparison(draw) {
   const alike = kept.tried.filter(one => one.product === kept.shown.product);
   if (!kept.is_pin_chosen) keep({pinned: (alike.find(one => one.name) ?? alike[0]).id});
-  const at = id => kept.tried.findIndex(one => one.id === id),
-    points = kept.tried.map(one => one.point);
-  const {answer, errors} = await ask('compare', {points, shown: at(kept.shown.id), pinned: at(kept.pinned)}, 'Comparing');
+  const {answer, errors} = await ask_comparison([]);
   draw?.();
   if (errors) announce('answered', {origin: 'comparison', errors});
   if (!answer) return;

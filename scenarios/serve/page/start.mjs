@@ -1,10 +1,16 @@
 // The view "Start", and the start of the page.
 import {shown_name_field} from './candidates.mjs';
+import {picture_part} from './cluster_picture.mjs';
 import {compare_view} from './compare.mjs';
 import {assumed_part, deciding_part, settings_part} from './controls.mjs';
+import {chart_part} from './cost_chart.mjs';
 import {save_work} from './document.mjs';
+import {pinning_part, verdict_part} from './heading.mjs';
 import {openers} from './opening.mjs';
 import {change_requirements, requirements_form} from './requirements.mjs';
+import {survey_soon} from './survey.mjs';
+import {tiles_part} from './tiles.mjs';
+import {tried_part} from './tried_board.mjs';
 
 /** @param {ReturnType<typeof openers>} ways */
 function start_view({paste, choose}) {
@@ -45,6 +51,7 @@ function start_view({paste, choose}) {
         'Change it until it resembles yours, or break a part and watch what happens.',
         action('Camunda', show(setup.usual_example)),
         action('Kafka', show('kafka-three-zones')),
+        action('etcd', show('etcd-three-zones')),
         action('Own servers', show('camunda-bare-metal')),
       ),
     ),
@@ -67,8 +74,9 @@ async function start_page() {
   main.append(forgetful, notice, ...ways.nodes);
   files.append(action('Open…', ways.choose), action('Save all', save_work));
   const parts = {name: shown_name_field(), deciding: deciding_part(), assumed: assumed_part(), settings: settings_part(), paste: ways.paste};
+  const overview = {verdict: verdict_part(), tiles: tiles_part(), pinning: pinning_part(), picture: picture_part(), chart: chart_part()};
   add_view('start', 'Start', start_view(ways));
-  add_view('design', 'Design', design_view(parts));
+  add_view('design', 'Design', design_view({...parts, ...overview, tried: tried_part(), survey_soon}));
   add_view('break', 'Break it', break_view());
   add_view('advise', 'Advise', advise_view(requirements_form()));
   add_view('compare', 'Compare', compare_view());

@@ -11,21 +11,55 @@ type Change = {field: string; value: string};
 type Imported = {notes: string[]; assumed: {field: string; words: string}[]};
 type Recipe = {library?: string; text?: string; imported?: Imported | null; changes: Change[]};
 
+type Tile = {label: string; figure: string; note: string};
+type Tone = '' | 'met' | 'undecided' | 'poor' | 'missed';
+type RoundTrip = {from: string; to: string; seconds: number; is_assumed: boolean};
+// See ../overview/design_overview.hpp. `parts` has the words for the value of each field.
+type Overview = {
+  board: Board;
+  ratings: {row: string; tone: Tone; words: string}[];
+  verdict: {count: string; remark: string; checks: {tone: Tone; words: string; shortfall: string}[]};
+  round_trips: RoundTrip[];
+  parts: Values;
+};
+
 type Design = {
   id: string;
   text: string;
   point: string;
   product: string;
+  title: string;
   recipe: Recipe;
   values: FieldValue[];
+  tiles: Tile[];
+  terms: {name: string; meaning: string}[];
+  overview: Overview;
   controls: {deciding: string[]; assumed: string[]; assumptions: string[]; usual: string[]; keys: Control[]};
   requirements: Values;
   demands: Change[];
   without_helm: string;
 };
 
-// A design with a name is a candidate.
-type Tried = Pick<Design, 'id' | 'text' | 'point' | 'product' | 'recipe'> & {letter: string; name?: string};
+// A design with a name is a candidate. `from` is the letter of the design that was changed to get this one.
+type Tried = Pick<Design, 'id' | 'text' | 'point' | 'product' | 'recipe'> & {
+  parts: Values;
+  letter: string;
+  name?: string;
+  from?: string;
+};
+
+// The answer to `compare`. `trades` says for each point what changing the shown design into it costs and buys.
+type Difference = {words: string; mark: string};
+type Comparison = {
+  names: string[];
+  apart: string[];
+  differences: {lines: Difference[]};
+  overview: {board: Board; trades: string[]; since_pinned: {figures: Difference[]; trade: string} | null};
+};
+
+// A design of the chart. Without `tried`, it is a neighbour of the shown one. See survey.mjs.
+type Rival = {id: string; row: BoardRow; tried?: Tried; words: string; trade: string; open: () => unknown};
+type Survey = {board: Board; rivals: Rival[]; ranges: number[][]; is_complete: boolean; product: string};
 
 type Kept = {
   view: string;
@@ -36,6 +70,8 @@ type Kept = {
   own: {key: string; recipe: Recipe}[];
   pinned: string | null;
   is_pin_chosen: boolean;
+  previous: string | null;
+  plotted: number;
   drafts: Record<string, string | undefined>;
   fault: {on: string; seconds: number} | null;
   requirements: Values | null;

@@ -1,25 +1,7 @@
 'use strict';
-// Saves the chart of designs as SVG and its rows as CSV. The files are made in the browser: nothing is sent anywhere.
+// Saves the chart of designs as SVG and its rows as CSV.
 
-function save_file(name, type, text) {
-  const url = URL.createObjectURL(new Blob([text], {type}));
-  el('a', {href: url, download: name}).click();
-  setTimeout(() => URL.revokeObjectURL(url), 60_000);
-}
 const save = (extension, type, text) => save_file(designs.name.replace(/[^\w.-]+/g, '-') + extension, type, text);
-
-// The light colours of the style sheet, whichever theme is shown. A saved chart goes onto slides and paper.
-function light_paint() {
-  const root = document.documentElement,
-    shown = root.dataset.theme,
-    names = ['paper', 'ink', 'soft', 'line', 'other', 'works', 'lost', ...[1, 2, 3, 4, 5, 6].map(i => `series-${i}`)];
-  root.dataset.theme = 'light';
-  const style = getComputedStyle(root),
-    colours = Object.fromEntries(names.map(name => [name, style.getPropertyValue('--' + name).trim()]));
-  if (shown === undefined) delete root.dataset.theme;
-  else root.dataset.theme = shown;
-  return name => colours[name];
-}
 
 function chart_as_svg(scene) {
   const paint = light_paint(),
@@ -35,8 +17,7 @@ function chart_as_svg(scene) {
     chart_text(margin, 42, fitted(title, width - 2 * margin, 600, 20), {fill: paint('ink'), 'font-size': 20, 'font-weight': 600}),
     svg('g', {transform: `translate(${margin} ${top})`}, ...chart.children),
   );
-  // XML forbids these characters, even as references.
-  return new XMLSerializer().serializeToString(picture).replace(/[\0-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]/g, ' ') + '\n';
+  return svg_file_text(picture);
 }
 
 // As csv_field() in analysis/stats/text.cpp. An apostrophe keeps a spreadsheet from taking a text for a formula, also after a semicolon.

@@ -4,14 +4,16 @@
 /**
  * @typedef {{metric: string, title: string, unit: string, target: number | null, target_words: string}} BoardColumn
  * @typedef {{text: string, value: number | null, systemic: number | null}} BoardCell
- * @typedef {{mark: 'good' | 'limited' | 'down' | null, text: string, words: string}} BoardMark
+ * @typedef {{mark: 'good' | 'limited' | 'down' | null, text: string, words: string, survives: boolean}} BoardMark
  * @typedef {object} BoardRow
  * @property {string} name
  * @property {string} label
  * @property {number | null} point
  * @property {string} standing
+ * @property {string} verdict
  * @property {string} remark
  * @property {boolean} ruled_out
+ * @property {Record<string, {band_low?: number | null, band_high?: number | null}>} metrics
  * @property {BoardCell[]} cells
  * @property {Record<string, BoardMark>} marks
  * @property {{than: string, price: string, effect: string} | null} step
@@ -78,10 +80,11 @@ function board_heading({metric, title, unit, target_words}) {
 }
 
 /** @param {BoardMark} outcome */
-function board_mark({mark, text, words}) {
-  if (mark === null) return el('td', {class: 'outcome'}, '–');
-  return el('td', {class: 'outcome'}, el('span', {class: `chip ${mark}`, role: 'img', 'aria-label': words, title: words}, text));
-}
+const board_chip = ({mark, text, words}) =>
+  mark === null ? '–' : el('span', {class: `chip ${mark}`, role: 'img', 'aria-label': words, title: words}, text);
+
+/** @param {BoardMark} outcome */
+const board_mark = outcome => el('td', {class: 'outcome'}, board_chip(outcome));
 
 /**
  * @param {Board} board
