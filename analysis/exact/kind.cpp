@@ -89,8 +89,7 @@ class WorldContent : public Content<WorldContent> {
     add(after_refusal, stale_leader_resets_timer, reconnect_after);
   }
   void put(const world::StartOptions& start) {
-    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s, readiness, probe_s, can_be_overtaken] =
-        start;
+    const auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s, readiness, probe_s, can_be_overtaken] = start;
     const auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect,
                  transfer_entry] = costs;
     add(is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, sends_missed, connect, transfer_entry);

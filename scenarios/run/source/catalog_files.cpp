@@ -97,8 +97,7 @@ std::string catalog_location(const CatalogPath& named, const Inputs& inputs) {
   return is_typed && (is_present(named.path) || !is_present(beside)) ? named.path : beside;
 }
 
-tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std::vector<CatalogPath>& paths, const Inputs& inputs,
-                                                                      const Catalogs& /*base*/) {
+tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std::vector<CatalogPath>& paths, const Inputs& inputs, const Catalogs& /*base*/) {
   std::vector<SourceFile> files;
   LoadFailure failure{.kind = LoadFailure::Kind::invalid, .errors = {}, .texts = {inputs.scenario}};
   std::set<std::pair<std::string, std::string>> checked;  // Keys and paths.

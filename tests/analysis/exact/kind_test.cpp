@@ -151,8 +151,8 @@ TEST(Kind, EveryFieldOfAWorldMakesAnotherKindOrCostsTheSame) {
   fields.each(name, load.appends_per_second, load.bytes, load.together, state_bytes, partitions[1][0].broker, partitions[1][0].priority);
   fields.each(rebalancing.after_work, rebalancing.every);
   {
-    auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s, readiness] = start;
-    fields.each(readiness.delay);
+    auto& [costs, entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, key_holders, scan_s, readiness, probe_s, can_be_overtaken] = start;
+    fields.each(readiness.delay, probe_s, can_be_overtaken);
     fields.by(readiness.when, [](auto& when) { when = failure::Readiness::When::running; });
     auto& [is_added, process, open, replay, transfer, window, restore, keeps_log, least_interval, unseal, call_out, sends_missed, connect, transfer_entry] = costs;
     fields.each(entry_bytes, cores, write_bytes_per_s, begins_with_snapshot, scan_s);

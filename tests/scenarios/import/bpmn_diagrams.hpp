@@ -63,8 +63,8 @@ inline std::string errors_of(const std::string& text, const ProcessRules& rules 
   const auto counts = count_process({{"a.bpmn", text}}, rules);
   std::string out;
   if (!counts)
-    for (const auto& [place, what, system_error, is_limit] : counts.error())
-      out += place.file + ":" + std::to_string(place.line) + ":" + std::to_string(place.column) + ": " + what + "\n";
+    for (const Error& error : counts.error())
+      out += error.place.file + ":" + std::to_string(error.place.line) + ":" + std::to_string(error.place.column) + ": " + error.what + "\n";
   return out;
 }
 

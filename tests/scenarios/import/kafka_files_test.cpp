@@ -111,7 +111,7 @@ TEST(KafkaImages, HaveTheReleaseOfTheirVendorsNumbers) {
 TEST(KafkaImages, RefuseWritesBelowTheMinimumBefore37) {
   const auto rejections = [](const char* image) { return rejections_of(composed(image, "KAFKA_MIN_INSYNC_REPLICAS: 2").scenario.clusters.at(0)); };
   ASSERT_EQ(rejections("confluentinc/cp-kafka:7.6.2").size(), 1U);
-  EXPECT_THAT(rejections("apache/kafka:3.6.1").at(0).text, HasSubstr("refuses every write"));
+  EXPECT_THAT(rejections("apache/kafka:3.6.1").at(0).words.text, HasSubstr("refuses every write"));
   EXPECT_TRUE(rejections("confluentinc/cp-kafka:7.7.0").empty());
 }
 
