@@ -71,6 +71,33 @@ double offered_in(const std::vector<workload::Interval>& intervals, const Period
   return offered;
 }
 
+// When the commands were sent that timed out in this interval.
+Period sent_before_timeout(const workload::Interval& interval, Duration timeout) {
+  return {std::max(Instant{}, interval.from - timeout), std::max(Instant{1ns}, interval.to - timeout)};
+}
+
+// The failures of each interval with the time in which their commands were sent, in order of that time. These times may overlap.
+std::vector<FailingPeriod> failures_by_sending(const std::vector<workload::Interval>& intervals, Duration timeout) {
+  std::vector<FailingPeriod> parts;
+  for (const workload::Interval& interval : intervals) {
+    const workload::Counts& n = interval.counts;
+    if (const std::uint64_t refused = n.rejected_in_all() + n.failed; refused > 0)
+      parts.push_back({{std::max(Instant{}, std::min(interval.from, interval.to - interval.longest_error)), interval.to}, refused});
+    if (n.timed_out > 0) parts.push_back({sent_before_timeout(interval, timeout), n.timed_out});
+  }
+  std::stable_sort(parts.begin(), parts.end(), [](const Period& a, const Period& b) { return a.from < b.from; });
+  return parts;
+}
+
+// The commands that were sent during this time and did not fail.
+double passing_in(const Period& period, const std::vector<workload::Interval>& intervals, const std::vector<FailingPeriod>& failures) {
+  double passing = offered_in(intervals, period);
+  for (const FailingPeriod& part : failures)
+    if (const Duration shared = overlap(part, period); shared > 0ns)
+      passing -= static_cast<double>(part.failed) * seconds(shared) / seconds(part.length());
+  return std::max(0.0, passing);
+}
+
 bool separates(const std::vector<workload::Interval>& intervals, const Period& pause) {
   return pause.length() >= least_pause && offered_in(intervals, pause) >= least_between;
 }
@@ -181,18 +208,8 @@ std::optional<StoppedPartitions> stopped_partitions(const Played& played) {
 
 std::vector<FailingPeriod> failing_periods(const workload::Timeline& timeline, Duration timeout) {
   const std::vector<workload::Interval>& intervals = timeline.intervals;
-  std::vector<FailingPeriod> parts, periods;
-  Instant last_timeout{};  // When the last command that timed out was sent.
-  for (const workload::Interval& interval : intervals) {
-    const workload::Counts& n = interval.counts;
-    if (const std::uint64_t refused = n.rejected_in_all() + n.failed; refused > 0)
-      parts.push_back({{std::max(Instant{}, std::min(interval.from, interval.to - interval.longest_error)), interval.to}, refused});
-    if (n.timed_out == 0) continue;
-    last_timeout = std::max(Instant{1ns}, interval.to - timeout);
-    parts.push_back({{std::max(Instant{}, interval.from - timeout), last_timeout}, n.timed_out});
-  }
-  std::stable_sort(parts.begin(), parts.end(), [](const Period& a, const Period& b) { return a.from < b.from; });
-  for (const FailingPeriod& part : parts) {
+  std::vector<FailingPeriod> periods;
+  for (const FailingPeriod& part : failures_by_sending(intervals, timeout)) {
     if (periods.empty() || separates(intervals, {periods.back().to, part.from})) periods.push_back({{part.from, part.to}});
     periods.back().to = std::max(periods.back().to, part.to);
     periods.back().failed += part.failed;
@@ -205,7 +222,8 @@ std::vector<FailingPeriod> failing_periods(const workload::Timeline& timeline, D
   // The last period is still going on if its failures do not thin out before the end. Commands of the last `timeout` cannot have timed out yet.
   FailingPeriod& last = periods.back();
   const Instant end = intervals.back().to;
-  const bool times_out = last_timeout > last.from && timeline.in_flight > 0;
+  const auto timed_out = std::find_if(intervals.rbegin(), intervals.rend(), [](const auto& one) { return one.counts.timed_out > 0; });
+  const bool times_out = timed_out != intervals.rend() && sent_before_timeout(*timed_out, timeout).to > last.from && timeline.in_flight > 0;
   const double expected = last.share * offered_in(intervals, {last.to, times_out ? end - timeout : end});
   constexpr double missing_by_chance = 5;
   if (last.is_notable() && expected < missing_by_chance && intervals.back().to - last.to <= (times_out ? timeout : 0s) + least_pause) last.to = end;
@@ -285,16 +303,10 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
   const auto ended = static_cast<double>(total.offered) - static_cast<double>(played.timeline.in_flight);
   double failed = ended - static_cast<double>(total.completed - (retries_by_itself(played) ? 0 : total.completed_by_retry));
   if (played.incident.load.routing == workload::Routing::free) {
-    const std::vector<FailingPeriod> periods = failing_periods(played.timeline, played.options.load.timeout);
+    const std::vector<FailingPeriod> failures = failures_by_sending(intervals, played.options.load.timeout);
     const double of_one_partition = (1 - client_rules_of(cluster).free_share) / static_cast<double>(played.deployment.partitions.size());
-    for (const PartitionOutage& outage : partition_outages(played)) {
-      if (outage.phase == world::Phase::pause) continue;
-      double passing = offered_in(intervals, outage);  // The instances that did not fail already.
-      for (const FailingPeriod& period : periods)
-        if (overlap(period, outage) > 0ns)
-          passing -= period.share * offered_in(intervals, {std::max(period.from, outage.from), std::min(period.to, outage.to)});
-      failed += of_one_partition * passing;
-    }
+    for (const PartitionOutage& outage : partition_outages(played))
+      if (outage.phase != world::Phase::pause) failed += of_one_partition * passing_in(outage, intervals, failures);
   }
   analysis::Sheet sheet{
       .key = "requests",

@@ -65,6 +65,21 @@ TEST(PartialOutage, NamesThePartitionsThatLoseTheirQuorumWithTheSecondFault) {
   EXPECT_THAT(json(book_of(h.played, h.scenario, Readers::programs)), testing::AllOf(HasSubstr("\"outages\""), HasSubstr("\"failures\"")));
 }
 
+// The election fails every command, and expired tokens then fail a few more. Taking that as one even period counted the election twice.
+TEST(RequestsOfAnIncident, CountEachFailureOnceIfSomeTimesAreWorseThanOthers) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+    const History h(
+        "profile: camunda-8.9, brokers: 3, partitions: 1, load: {processInstances: 20/s}, "
+        "components: {identityProvider: {runs: process}, secondaryStorage: {runs: external}}",
+        "{length: 3min, script: [{at: 20s, fault: stop, on: leader, for: 90s}, {at: 20s, fault: stop, on: identityProvider, for: 90s}]}", seed);
+    const workload::Counts& total = h.played.timeline.total;
+    const auto ended = static_cast<double>(total.offered) - static_cast<double>(h.played.timeline.in_flight);
+    const double succeeded = requests_sheet(h.played, h.scenario.clusters[0], "").rows.at(0).at(0).value.value();
+    EXPECT_LT(succeeded, 0.95);
+    EXPECT_NEAR(succeeded * ended, static_cast<double>(total.completed), 20) << "The commands of one second may be counted at either end.";
+  }
+}
+
 TEST(PartialOutage, NewInstancesGoToThePartitionsThatWork) {
   const History h("profile: zeebe-8.9, brokers: 6, partitions: 6, load: {processInstances: 10/s}",
                   "{length: 2min, script: [{at: 20s, fault: stop, on: broker-0}, {at: 20s, fault: stop, on: broker-1}]}");
