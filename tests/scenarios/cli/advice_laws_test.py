@@ -177,11 +177,16 @@ def worst_zone_is_no_worse(advice):
 
 
 def needed_components_have_replicas(advice):
+    """No managed database fails over at once, so requests may wait for that automatic step. They must wait for no other component."""
     if advice.metrics["layout.survives_zone"]["value"] < 1:
         return
-    if advice.metrics["loss.zone.seconds"]["detail"] in ("login down", "no service"):
-        yield "a lost zone stops a component that requests need"
     text = pathlib.Path("advice.yaml").read_text()
+    stops = ("login down", "no service")
+    if (wait := advice.metrics["loss.zone.seconds"])["detail"] in stops:
+        pathlib.Path("instant.yaml").write_text(re.sub(r"(auto, \w+FailoverTakes): \w+", r"\1: 1ms", text))
+        instant = json.loads(nines("run", "instant.yaml", "--method", "exact", "--format", "json", "-j1").stdout)["metrics"]
+        if instant["loss.zone.seconds"]["detail"] in stops or wait["value"] > advice.metrics["loss.zone.database"]["value"]:
+            yield "a lost zone stops a component that requests need"
     for name in ("managementProvider", "managementDatabase") if "\nmanagement:" in text else ():
         if not re.search(rf"{name}: .*(replicas: [2-9]|runs: external)", text):
             yield f"{name} has one replica"
