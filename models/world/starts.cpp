@@ -86,6 +86,17 @@ failure::StartSteps steps_for(const Cluster& cluster, const HeldReplicas& held) 
   return steps;
 }
 
+// A snapshot that never ends takes a year, which is the longest step of a start.
+failure::StartSteps unless_overtaken(failure::StartSteps steps, const StartOptions& start) {
+  if (start.can_be_overtaken && steps.is_overtaken()) steps.snapshot_s = seconds(year);
+  return steps;
+}
+
+failure::StartSteps unless_killed(failure::StartSteps steps, const StartOptions& start) {
+  if (start.probe_s > 0 && steps.open_s + steps.snapshot_s > start.probe_s) steps.snapshot_s = seconds(year);
+  return steps;
+}
+
 bool starts_faster(const failure::StartSteps& a, const failure::StartSteps& b) {
   const auto longest = [](const failure::StartSteps& steps) {
     return std::pair(steps.until_joined_s() + steps.connect_s + steps.snapshot_s + steps.replay_s, steps.log_share);
@@ -158,12 +169,13 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
   failure::StartTable table;
   table.of_broker.resize(options.brokers.size());
   std::vector<failure::StartSteps> steps(options.brokers.size());
-  std::vector<failure::StartSteps> without_scans = steps;
+  std::vector<failure::StartSteps> without_scans = steps, without_probes = steps;
   for (const Cluster& cluster : options.clusters) {
     if (!cluster.start.costs.is_added) continue;
     table.begins_with_snapshot = table.begins_with_snapshot || cluster.start.begins_with_snapshot;
     for (const auto& [broker, held] : replicas_by_broker(options, cluster)) {
-      steps[broker] = without_scans[broker] = steps_for(cluster, held);
+      without_probes[broker] = unless_overtaken(steps_for(cluster, held), cluster.start);
+      steps[broker] = without_scans[broker] = unless_killed(without_probes[broker], cluster.start);
       without_scans[broker].open_s -= held.count * cluster.start.scan_s;
     }
     const auto first = static_cast<std::uint32_t>(table.partitions.size());
@@ -180,7 +192,8 @@ std::shared_ptr<const failure::StartTable> start_table_of(const Options& options
   if (table.partitions.empty()) return nullptr;
   table.entries = entries_of(site, steps, table);
   if (without_scans != steps) table.clean = entries_of(site, without_scans, table);
-  table.behind = only_snapshots(table.entries);
+  // A follower that was cut off or paused does not start again, so no probe waits for its snapshot.
+  table.behind = only_snapshots(without_probes == steps ? table.entries : entries_of(site, without_probes, table));
   table.seals = seals_of(options, site, std::move(steps), table);
   return std::make_shared<const failure::StartTable>(std::move(table));
 }

@@ -302,7 +302,7 @@ tl::expected<Played, NotPlayed> play(const Scenario& scenario, const Incident& i
   played.incident = incident;
   played.seed = seed;
   played.world = world_of(scenario, incident);
-  keep_killed_brokers_down(scenario.clusters[incident.cluster], played);
+  block_hopeless_starts(scenario.clusters[incident.cluster], played);
   try {
     put_leaders(played, interrupted);
     const auto plan = std::make_shared<world::Plan>(played.world);

@@ -5,6 +5,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/incident_picture.hpp"
+#include "scenarios/incident/incident_starts.hpp"
 #include "scenarios/incident/step_words.hpp"
 
 namespace nines::scenarios {
@@ -58,6 +59,8 @@ std::vector<std::string> summaries_of(const Played& played, const IsWanted& is_w
 // The short answer has lines of its own for these.
 bool has_own_lines(world::Step::Of procedure) { return procedure == world::Step::Of::failover || procedure == world::Step::Of::restore; }
 
+std::string end_said(std::optional<Instant> end) { return end ? "at " + clock_text(*end) : "only after the incident"; }
+
 // Empty if the update waits for nothing but its pause.
 std::string update_wait_said(const Played& played, std::size_t cluster) {
   const auto waits = [](const failure::Mode& mode) { return mode.rollout && mode.rollout->wait_for != failure::Rollout::WaitFor::pause; };
@@ -69,6 +72,14 @@ std::string update_wait_said(const Played& played, std::size_t cluster) {
   const char* since = has_joined ? "it has joined" : "its container runs";
   const std::string when = delay > 0ns ? analysis::time_said(seconds(delay)) + " after " : "as soon as ";
   return " A broker counts as ready " + when + since + (readiness.is_assumed ? " (assumed; set cluster.start.readyAfter)." : ".");
+}
+
+// An update that waits for readiness stops at the first broker whose start never ends.
+std::string update_end_said(const Played& played, std::size_t cluster, std::optional<Instant> end) {
+  if (!end && played.world.clusters[cluster].start.readiness.when == failure::Readiness::When::joined)
+    for (const PlayedStart& start : played_starts(played, 1s))
+      if (!start.obstacle.empty()) return ". It cannot finish, because " + start.where + " never becomes ready.";
+  return "; it is complete " + end_said(end) + '.' + update_wait_said(played, cluster);
 }
 
 // One sentence for each update and each replacement.
@@ -84,11 +95,10 @@ void add_platform_lines(const Played& played, std::vector<std::string>& lines) {
     const auto last = std::find_if(first, steps.end(), [&](const failure::ControllerStep& step) {
       return step.element == first->element && step.what == (is_update ? update_ends : node_replaced);
     });
-    const std::string until = last == steps.end() || last->at >= end ? "only after the incident" : "at " + clock_text(last->at);
-    lines.push_back(is_update ? "A rolling update begins at " + clock_text(first->at) + "; it is complete " + until + '.' +
-                                    update_wait_said(played, first->element.a)
+    const std::optional<Instant> until = last != steps.end() && last->at < end ? std::optional(last->at) : std::nullopt;
+    lines.push_back(is_update ? "A rolling update begins at " + clock_text(first->at) + update_end_said(played, first->element.a, until)
                               : "The platform gives up node " + played.world.topology.nodes[first->element.a].name + " at " + clock_text(first->at) +
-                                    "; its brokers start on another node " + until + '.');
+                                    "; its brokers start on another node " + end_said(until) + '.');
   }
 }
 

@@ -14,6 +14,14 @@ namespace {
 constexpr Duration least_told_step = 500ms;
 constexpr std::size_t most_told_starts = 4;
 
+std::string obstacle_of(const failure::Start& start, const Played& played) {
+  if (!start.needs_snapshot || start.catch_up < year) return {};
+  const world::StartOptions& options = played.world.clusters[played.incident.cluster].start;
+  if (options.can_be_overtaken && world::slowest_start(played.world, played.incident.cluster).is_overtaken())
+    return "the leader deletes its log faster than the follower receives a snapshot";
+  return options.probe_s > 0 ? "the probe kills the broker while it receives a snapshot (assuming that it waits for one)" : "";
+}
+
 }  // namespace
 
 // Only scripted faults occur in an incident, so its timeline is the same for every seed.
@@ -28,13 +36,18 @@ std::vector<PlayedStart> played_starts(const Played& played, Duration least) {
   for (failure::Change change = timeline.next(Instant{}); change.at != never; change = timeline.next(change.at)) {
     const Instant from = change.at - change.start.counts();
     if (change.start.counts() >= least && from < Instant{} + played.incident.length)
-      starts.push_back({failure::names_of(site, change.element.scope)[change.element.a], from, change.start, scans});
+      starts.push_back({failure::names_of(site, change.element.scope)[change.element.a], from, change.start, scans, obstacle_of(change.start, played)});
   }
   std::stable_sort(starts.begin(), starts.end(), [](const PlayedStart& a, const PlayedStart& b) { return a.from < b.from; });
   return starts;
 }
 
-void keep_killed_brokers_down(const Cluster& cluster, Played& played) {
+void block_hopeless_starts(const Cluster& cluster, Played& played) {
+  world::StartOptions& start = played.world.clusters[played.incident.cluster].start;
+  start.can_be_overtaken = can_be_overtaken(cluster);
+  // A probe that only looks for the process or its port does not wait for a snapshot.
+  if (cluster.start.probe > start.costs.process && start.readiness.when == failure::Readiness::When::joined)
+    start.probe_s = seconds(cluster.start.probe - start.costs.process);
   if (!probe_kills_every_start(cluster, played.world, played.incident.cluster)) return;
   for (failure::ScriptedFault& fault : played.world.script) {
     if (!traits(failure::effect_of(fault, played.world.modes)).stops) continue;
@@ -44,6 +57,7 @@ void keep_killed_brokers_down(const Cluster& cluster, Played& played) {
 }
 
 std::string start_words(const PlayedStart& one) {
+  if (!one.obstacle.empty()) return "forever from " + clock_text(one.from) + " on, because " + one.obstacle;
   const failure::Start& start = one.start;
   std::string steps;
   const auto add = [&](Duration time, const char* what) {

@@ -15,14 +15,17 @@ struct PlayedStart {
   Instant from;       // The end of the scripted stop.
   failure::Start start;
   bool scans = false;  // The broker has no state to open, and checks its log instead.
+  // Why the broker never finishes the snapshot that it needs. Empty if the start ends.
+  std::string obstacle{};
 };
 // Those that begin before the end and take at least `least`, in order of time. Empty for the replay of a run: its faults contain their starts.
 std::vector<PlayedStart> played_starts(const Played& played, Duration least);
 
-// If the cluster's probe kills every broker that starts, no scripted stop ends within the incident. An update then stops at its first broker.
-void keep_killed_brokers_down(const Cluster& cluster, Played& played);
+// Makes the starts that cannot succeed last beyond the incident, so that an update stops at such a broker. A probe may kill every broker
+// that starts, or only one that needs a snapshot. The leader may also delete its log faster than a follower receives a snapshot.
+void block_hopeless_starts(const Cluster& cluster, Played& played);
 
-// "70 s from 4:50 on: 32 s to open the state, 38 s to replay the log"
+// "70 s from 4:50 on: 32 s to open the state, 38 s to replay the log", or "forever from 4:50 on, because ..."
 std::string start_words(const PlayedStart& one);
 
 // One sentence for each start of a second or more, in order of time. Only the first few are described.

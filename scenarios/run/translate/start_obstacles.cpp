@@ -13,6 +13,11 @@ bool probe_kills_every_start(const Cluster& cluster, const world::Options& world
   return seconds(cluster.start.costs.process) + world::slowest_start(world, index).open_s > seconds(cluster.start.probe);
 }
 
+bool can_be_overtaken(const Cluster& cluster) {
+  const auto& start = cluster.start;
+  return start.is_state_given && !start.costs.keeps_log && cluster.replication > 1 && start.costs.is_added;
+}
+
 std::optional<Wording> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index) {
   if (cluster.start.probe <= 0ns) return std::nullopt;
   const failure::StartSteps steps = world::slowest_start(world, index);
@@ -26,7 +31,7 @@ std::optional<Wording> too_short_probe(const Cluster& cluster, const world::Opti
 }
 
 std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index) {
-  if (!cluster.start.is_state_given || cluster.start.costs.keeps_log || cluster.replication < 2 || !cluster.start.costs.is_added) return std::nullopt;
+  if (!can_be_overtaken(cluster)) return std::nullopt;
   const failure::StartSteps steps = world::slowest_start(world, index);
   if (!steps.is_overtaken()) return std::nullopt;
   return fmt::format(

@@ -12,9 +12,11 @@ namespace nines::scenarios {
 
 bool probe_kills_every_start(const Cluster& cluster, const world::Options& world, std::size_t index);
 
+// Whether a slow snapshot can keep a follower behind forever. An assumed size of the state is too uncertain for that claim.
+bool can_be_overtaken(const Cluster& cluster);
+
 // Both return whole sentences, as cannot_work() does.
 std::optional<Wording> too_short_probe(const Cluster& cluster, const world::Options& world, std::size_t index);
-// Only for a state that the scenario gives: an assumed size raises no alarm.
 std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Options& world, std::size_t index);
 
 }  // namespace nines::scenarios

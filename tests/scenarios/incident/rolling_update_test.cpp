@@ -2,9 +2,15 @@
 #include <gmock/gmock.h>
 
 #include "scenarios/incident/incident_facts.hpp"
+#include "scenarios/incident/incident_people.hpp"
+#include "scenarios/incident/incident_starts.hpp"
 #include "scenarios/run/source/source.hpp"
 
 namespace nines::scenarios::rolling_update_test {
+
+using testing::Contains;
+using testing::HasSubstr;
+using testing::Optional;
 
 // The update begins after 10 s, and each broker is stopped for 30 s.
 Played update(const std::string& name, std::vector<Setting> settings, Duration length = 5min, std::uint64_t seed = 1) {
@@ -41,6 +47,33 @@ TEST(RollingUpdateIncident, StopsAtABrokerThatItsProbeKills) {
   const Played played = update("camunda-three-zones", {{"cluster.start.probe", "5s"}});
   EXPECT_TRUE(played.is_killed_at_start);
   EXPECT_EQ(played.faults.size(), 1U);
+}
+
+TEST(RollingUpdateIncident, StopsAtAFollowerThatNeverCatchesUp) {
+  const auto with_state = [](const char* state) {
+    return update("etcd-three-zones", {{"cluster.profile", "consul-1"}, {"cluster.state", state}, {"cluster.load.appends", "1000/s"}}, 30min);
+  };
+  const Played stuck = with_state("4GiB");
+  EXPECT_EQ(stuck.faults.size(), 1U);
+  EXPECT_THAT(procedure_lines(stuck), Contains(HasSubstr("It cannot finish")));
+  EXPECT_THAT(longest_start_words(stuck), Optional(HasSubstr("the leader deletes its log")));
+  EXPECT_EQ(with_state("100MiB").faults.size(), 3U);
+}
+
+// etcd keeps the log for a follower, so only the probe can end this snapshot.
+TEST(RollingUpdateIncident, StopsAtABrokerWhoseSnapshotOutlastsItsProbe) {
+  const auto with = [](const char* appends, const char* probe, const char* ready_when) {
+    return update("etcd-three-zones",
+                  {{"cluster.state", "1500MiB"}, {"cluster.load.appends", appends}, {"cluster.start.probe", probe}, {"cluster.start.readyWhen", ready_when}},
+                  30min);
+  };
+  const Played killed = with("5000/s", "30s", "joined");
+  EXPECT_FALSE(killed.is_killed_at_start);
+  EXPECT_EQ(killed.faults.size(), 1U);
+  EXPECT_THAT(longest_start_words(killed), Optional(HasSubstr("the probe kills")));
+  EXPECT_EQ(with("5000/s", "1h", "joined").faults.size(), 3U);
+  EXPECT_EQ(with("1/s", "30s", "joined").faults.size(), 3U) << "It needs no snapshot.";
+  EXPECT_EQ(with("5000/s", "30s", "running").faults.size(), 3U) << "The probe does not wait for it.";
 }
 
 TEST(RollingUpdateIncident, WaitsUntilAnEmptyMemberHasBeenReplaced) {
