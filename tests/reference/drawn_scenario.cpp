@@ -71,10 +71,11 @@ class ScenarioDrawer {
     const int all_brokers = brokers + members.learners;
     return fmt::format(
         "topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: "
-        "32Gi}}}}}}\n"
+        "32Gi{}}}}}}}\n"
         "cluster: {{profile: {}, brokers: {}, partitions: {}, replication: {}, spread: {}, state: {}, load: {}, {}}}\n",
         fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(all_brokers, regions_ * zones_),
-        product + members.keys, all_brokers, partitions, replicas, (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients() + history());
+        lifetime(), product + members.keys + readiness(product), all_brokers, partitions, replicas,
+        (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients() + history());
   }
 
   // Vault and Nomad take some of Consul's draws. The result may include further keys of the cluster.
@@ -84,6 +85,23 @@ class ScenarioDrawer {
     if (dice.chance(0.25)) return dice.chance(0.5) ? "nomad" : "vault, unseal: auto";
     const double unseal_s = dice.magnitude(30.0, 600.0);
     return fmt::format("vault, start: {{unseal: {:.0f}s, callOut: {:.0f}s}}", unseal_s, dice.magnitude(60.0, 3600.0));
+  }
+
+  // A local disk, which a replaced node loses.
+  std::string lifetime() const { return fuzz::Dice(seed_, 74).chance(0.15) ? ", lifetime: node" : ""; }
+
+  // A Vault that is unsealed by hand has its own `start` already.
+  std::string readiness(const std::string& product) const {
+    fuzz::Dice dice(seed_, 75);
+    if (product.find("start:") != std::string::npos || dice.chance(0.75)) return {};
+    return fmt::format(", start: {{readyAfter: {:.0f}s}}", dice.magnitude(1.0, 300.0));
+  }
+
+  // The writer of an external database, which fails over between zones.
+  std::string writer() const {
+    fuzz::Dice dice(seed_, 76);
+    if (zones_ == 1 || dice.chance(0.5)) return {};
+    return fmt::format(", writer: {{zone: eu-west-1/a, zoneFailover: auto, zoneFailoverTakes: {:.0f}s}}", dice.magnitude(10.0, 600.0));
   }
 
   struct Members {
@@ -158,8 +176,8 @@ class ScenarioDrawer {
     const char* provider = dice.chance(0.5) ? "process" : "external";
     return fmt::format(
         "client: {{{}}}, components: {{gateway: {{runs: process, replicas: {}}}, identityProvider: {{runs: {}}}, secondaryStorage: {{runs: "
-        "external}}}}",
-        fmt::join(keys, ", "), gateways, provider);
+        "external{}}}}}",
+        fmt::join(keys, ", "), gateways, provider, writer());
   }
 
   std::string history() const {
