@@ -58,6 +58,9 @@ bool ends_together(const failure::Mode& mode) {
   return empties_brokers(mode) && mode.repair.people && !mode.repair.shift.always() && mode.duration.kind == Law::Kind::fixed;
 }
 
+// Empty voters that return at the same instant can outvote the survivor before it fills them. The estimate is one such return in four.
+void add_joint_returns(RateRange& rate, double coinciding_per_s) { rate.add(coinciding_per_s / 4, 0, 4); }
+
 // The share of time in which a replica that has its data cannot be reached, at most.
 double unreachable_share(const world::Options& options) {
   double unreachable = 0;
@@ -77,7 +80,7 @@ RateRange losses_without_backups(const world::Options& options, std::size_t clus
   const bool empty_ones_vote = options.clusters[cluster].profile.match_may_fall;
   const double with_survivor = at_once - all_at_once, coinciding = std::max(0.0, majority.per_s - at_once);
   if (empty_ones_vote) rate.add(with_survivor * share_that_elects_itself, 0, 1 / share_that_elects_itself);
-  if (empty_ones_vote && std::any_of(options.modes.begin(), options.modes.end(), ends_together)) rate.add(coinciding / 4, 0, 4);
+  if (empty_ones_vote && std::any_of(options.modes.begin(), options.modes.end(), ends_together)) add_joint_returns(rate, coinciding);
   // The survivor may be unreachable when it is needed: it misses the last writes, or the return of the empty replicas.
   const double exposed = (coinciding + with_survivor) * unreachable_share(options);
   if (empty_ones_vote && replicas < 5) rate.value += exposed;
@@ -122,6 +125,15 @@ RateRange losses_with_last_replica(const world::Options& options, const world::L
   const double after_waits = std::clamp(majority.per_s - of_repairs.per_s, 0.0, forcings), is_lost = -std::expm1(-disks_per_s * steps_s);
   if (replicas < 5) rate.value += is_lost * (after_waits + (forcings - after_waits) * steps_s / (steps_s + of_repairs.mean_s()));
   rate.high += is_lost * forcings + (at_once - all_at_once) + std::max(0.0, majority.per_s - at_once) * unreachable_share(options);
+  // Operators stand down for the first empty voter that returns, although the next one follows at once.
+  const auto ends_before_forcing = [&](const failure::Mode& mode) {
+    return ends_together(mode) && mode.duration.sample_mean_s() < steps.decision.sample_mean_s() + steps.force.sample_mean_s();
+  };
+  const double coinciding = refills ? std::max(0.0, majority.per_s - at_once) : 0;
+  if (std::ranges::any_of(options.modes, ends_before_forcing))
+    add_joint_returns(rate, coinciding);
+  else if (std::ranges::any_of(options.modes, ends_together))
+    rate.high += coinciding;
   return rate;
 }
 

@@ -201,6 +201,24 @@ TEST_P(SolverAgainstYears, AgreeWithinTheMargin) {
 }
 INSTANTIATE_TEST_SUITE_P(Drawn, SolverAgainstYears, testing::ValuesIn(numbers()), testing::PrintToStringParamName());
 
+// Two empty brokers return in the same instant of a morning, and outvote the third. The solver stated a fortieth of these losses.
+TEST(RepairsThatEndTogether, LoseDataAlthoughOperatorsWouldForceTheLastReplica) {
+  const std::string text = R"(apiVersion: nines/v1
+kind: Scenario
+metadata: {name: mornings}
+catalogs: {faults: none}
+topology:
+  regions: [{name: eu-west-1, zones: [a, b, c]}]
+  nodePools: {main: {zones: eu-west-1/*, nodes: 3}}
+cluster: {profile: camunda-8.9, brokers: 3, partitions: 1, replication: 3, state: 1MiB, load: none}
+operations: {coverage: 8x5, lastReplica: {decision: 10min}}
+faults: {swap: {scope: node, effect: replace, rate: 8/year, duration: 150s, repair: people}}
+)";
+  const Scenario scenario = read_scenario(text, "mornings.yaml", embedded_catalogs()).value();
+  const world::Options world = to_world(scenario);
+  EXPECT_THAT(misses_of(scenario, world, years_of(world)), testing::IsEmpty());
+}
+
 // Whether one of the 100 scenarios shows that the solver was not told something. `omit` returns false if the world does not have it.
 bool is_noticed(const std::function<bool(world::Options&)>& omit) {
   for (std::uint64_t number = 1; number <= 100; ++number) {
