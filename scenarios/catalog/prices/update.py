@@ -174,8 +174,8 @@ def region_table(cloud: str, zones: list[Row]) -> str:
         line["source"] = ", ".join(filter(None, (row.text("source"), row.text("date"))))
         if not line["latitude"]:
             print(f"{path.name}: {region} is new; add its continent and coordinates, so that it can borrow prices", file=sys.stderr)
-    return csv_text([["region", "continent", "latitude", "longitude", "zones", "source"],
-                     *([line[name] for name in ("region", "continent", "latitude", "longitude", "zones", "source")] for _, line in sorted(old.items()))])
+    columns = ["region", "continent", "latitude", "longitude", "zones", "source", "city", "country"]
+    return csv_text([columns, *([line.get(name, "") for name in columns] for _, line in sorted(old.items()))])
 
 
 def check_machines(cloud: str, prices: list[Price]) -> None:

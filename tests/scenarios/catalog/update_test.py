@@ -48,7 +48,8 @@ class Update(unittest.TestCase):
         ran = self.update(aws_machines=MACHINES, services=SERVICES, zones=ZONES)
         self.assertEqual((ran.returncode, ran.stderr), (0, ""))
         self.assertEqual(self.text("prices/aws.csv"), PRICES)
-        self.assertIn('eu-central-1,europe,50.10,8.63,a b c,"SpareCores, 2026-01-31"\n', self.text("regions/aws.csv"))
+        self.assertIn('eu-central-1,europe,50.10,8.63,a b c,"SpareCores, 2026-01-31",Frankfurt,Germany\n',
+                      self.text("regions/aws.csv"))
         self.assertIn("aws,aws-list,B,2026-11-04,", self.text("prices/sources.csv"))
 
     def test_reads_what_a_spreadsheet_saved(self):
