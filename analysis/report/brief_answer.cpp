@@ -6,6 +6,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/kafka/topic_lines.hpp"
 #include "analysis/report/layout.hpp"
+#include "analysis/report/obstacle_names.hpp"
 #include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/extrapolation.hpp"
@@ -77,7 +78,7 @@ void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines, const std
 
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
   std::string text = verdict_text(verdict);
-  if (!verdict.obstacles.empty()) return text + ": see above";
+  if (!verdict.obstacles.empty()) return text + ": " + obstacles_named(verdict, longest_verdict - width(text + ": "));
   if (verdict.is_met() && requirements.empty()) return verdict.requirements > 0 ? text : text + ": it has no requirements (expect:)";
   const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;
   std::vector<std::string> names;

@@ -42,8 +42,9 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
   analysis::Scorecard card = analysis::scorecard_of({&advice.report.metrics, verdict, &subject, cluster_of(advice.needs), place_words(advice.needs)});
   for (analysis::Score& score : card)
     if (score.row->is_verdict())
-      score.words = !verdict.is_met() && verdict.missed.empty() ? score.text + ": see above"
-                                                                : verdict_words(verdict, advice.report.expectations, analysis::requirement_named);
+      score.words = !verdict.is_met() && verdict.missed.empty() && verdict.obstacles.empty()
+                        ? score.text + ": see above"
+                        : verdict_words(verdict, advice.report.expectations, analysis::requirement_named);
   const std::string caveat = analysis::requests_caveat(advice.choice.value().verdict);
   for (analysis::Score& score : card) {
     if (score.row->is_verdict() && !caveat.empty()) score.words += "; but " + caveat;
