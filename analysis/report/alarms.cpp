@@ -55,6 +55,11 @@ std::vector<Alarm> load_alarms(const Report& report) {
     else if (is_often_overloaded(metric(named::uptime_all), met))
       alarms.push_back(overload_alarm(cluster, of, *met->value));
   }
+  // The report may already have an alarm, with further details at its end.
+  std::erase_if(alarms, [&](const Alarm& alarm) {
+    const auto extends_it = [&](const std::string& text) { return text.starts_with(alarm.text + ' '); };
+    return std::ranges::any_of(report.alarms, extends_it);
+  });
   return alarms;
 }
 

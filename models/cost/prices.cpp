@@ -67,6 +67,7 @@ std::string times_text(double ratio) {
 
 std::string where(const MachinePrice& row) { return row.type + (row.region.empty() ? "" : " in " + row.region); }
 
+// Burstable types are left out. Most have two vCPUs, and their prices follow their memory.
 void add_family_outliers(const PriceBook& book, std::vector<Outlier>& found) {
   std::map<std::string, std::vector<double>> families;
   for (const auto& row : book.machines)
@@ -74,7 +75,7 @@ void add_family_outliers(const PriceBook& book, std::vector<Outlier>& found) {
   std::map<std::string, double> medians;
   for (auto& [family, prices] : families) medians[family] = median(std::move(prices));
   for (const auto& row : book.machines) {
-    if (row.purchase != Purchase::on_demand) continue;
+    if (row.purchase != Purchase::on_demand || row.family == "burstable") continue;
     const double ratio = per_hour(row) / row.vcpus / medians[row.family];
     if (ratio >= 0.3 && ratio <= 3) continue;
     found.push_back({row.type, row.region, "a vCPU of " + where(row) + " costs " + times_text(ratio) + " times the median of the family '" + row.family + "'"});

@@ -114,9 +114,12 @@ Offer scenario_offer(const Catalogs& catalogs, const Needs& needs) {
   const std::vector<MachineOffer> rented = machine_offers(catalogs, *book, needs.region);
   if (std::none_of(rented.begin(), rented.end(), [&](const MachineOffer& one) { return one.machine.name == offer.machines.front().name; }))
     return offer;
+  std::vector<std::string> types = steady_machine_types(*book);
+  types.push_back(offer.machines.front().name);
   offer.machines.clear();
   offer.prices.clear();
-  for (const MachineOffer& one : rented) add_machine({one.machine, one.month}, offer);
+  for (const MachineOffer& one : rented)
+    if (contains(types, one.machine.name)) add_machine({one.machine, one.month}, offer);
   return offer;
 }
 
@@ -156,15 +159,12 @@ Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, cons
   if (const cost::Region* known = cost::find_region(book, region)) offer.city = known->city;
   offer.disks = disks_of(book, region, catalogs, offer.disk);
   std::vector<MachineOffer> here, elsewhere;  // Types with a price from another region may not be sold in this one.
-  for (MachineOffer& machine : machine_offers(catalogs, book, region)) {
-    const auto* row = cost::find_machine(book, machine.machine.name, region, cost::Purchase::on_demand, cost::Reach::nearest);
-    if (row->family == "burstable") continue;  // CPU credits of burstable machines run out under a steady load.
-    (machine.borrowed_from.empty() ? here : elsewhere).push_back(std::move(machine));
-  }
+  const std::vector<std::string> sold = steady_machine_types(book);
+  for (MachineOffer& machine : machine_offers(catalogs, book, region))
+    if (contains(sold, machine.machine.name)) (machine.borrowed_from.empty() ? here : elsewhere).push_back(std::move(machine));
   for (const MachineOffer& machine : here.empty() ? elsewhere : here) add_machine({machine.machine, machine.month}, offer);
   offer.has_prices = !offer.machines.empty();
   if (offer.has_prices) return offer;
-  const auto sold = cost::machine_types(book);
   for (const MachineType& type : catalogs.machines)
     if (contains(sold, type.name)) add_machine({type}, offer);
   return offer;

@@ -13,6 +13,7 @@
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
 #include "models/world/full_disks.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
 #include "scenarios/explain/proposals.hpp"
 #include "scenarios/explain/trials.hpp"
 #include "scenarios/run/figures/parts.hpp"
@@ -82,12 +83,12 @@ Steps coverage_steps(const Scenario& scenario) {
   return step ? Steps{*step} : Steps{};
 }
 
-// The other machine types of the price catalogue, for a pool that names one.
+// The other steady machine types of the price catalogue, for a pool that names one.
 Steps machine_steps(const Scenario& scenario, const Cluster& cluster) {
   Steps all;
   for (const NodePool& pool : scenario.topology.pools) {
     if (!scenario.prices || cluster.pools != std::vector{pool.name} || pool.type.empty() || pool.month) continue;
-    for (const std::string& type : cost::machine_types(*scenario.prices))
+    for (const std::string& type : steady_machine_types(*scenario.prices))
       if (type != pool.type)
         all.push_back({.what = "use machines of type " + type, .settings = {{"topology.nodePools." + pool.name + ".type", type}}});
   }

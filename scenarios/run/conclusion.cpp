@@ -13,6 +13,7 @@
 #include "models/world/full_disks.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/layout_answer.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/run/figures/kafka/self_defeating.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/kafka/other_splits.hpp"
@@ -121,6 +122,7 @@ std::vector<Alarm> alarms_of_design(const Scenario& scenario, const world::Optio
   std::vector<Alarm> alarms = obstacles_of(scenario, world);
   for (Alarm& alarm : unpinned_alarms(scenario, world)) alarms.push_back(std::move(alarm));
   for (Alarm& alarm : self_defeating_alarms(scenario, world)) alarms.push_back(std::move(alarm));
+  for (Alarm& alarm : unknown_machine_alarms(scenario)) alarms.push_back(std::move(alarm));
   for (Alarm& alarm : pod_alarms(scenario, world)) alarms.push_back(std::move(alarm));
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     for (Alarm& alarm : support_alarms(scenario, world, c)) alarms.push_back(std::move(alarm));
@@ -140,6 +142,7 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     if (const auto note = assumed_storage_note(scenario.clusters[c]))
       report.warnings.push_back((scenario.clusters.size() > 1 ? scenario.clusters[c].name + ": " : std::string()) + *note);
+  for (std::string& note : burstable_machine_notes(scenario)) report.warnings.push_back(std::move(note));
   // A run that was checked repeatedly has its verdicts already, from wider intervals.
   if (report.expectations.empty()) report.expectations = judge(scenario.expect, report.metrics);
   report.subject = subject_of(scenario, world, costs, known);
@@ -152,7 +155,7 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);
   raise_unrest(scenario, world, report);
-  for (Alarm& alarm : analysis::load_alarms(report)) raise_alarm(std::move(alarm), report);
+  for (Alarm& alarm : analysis::load_alarms(report)) raise_alarm(with_baseline_named(std::move(alarm), scenario), report);
 }
 
 void report_outcome(const Outcome& outcome, analysis::Report& report) {

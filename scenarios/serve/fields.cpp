@@ -67,7 +67,9 @@ std::vector<Choice> region_choices(const cost::PriceBook& cloud) {
 std::vector<Choice> machine_choices(const Source& source, const std::string& region) {
   std::vector<Choice> all;
   const auto add = [&](const MachineType& type) {
-    all.push_back({type.name, fmt::format("{} ({} vCPU, {})", type.name, type.cores, analysis::size_said(static_cast<double>(type.memory_bytes)))});
+    const std::string memory = analysis::size_said(static_cast<double>(type.memory_bytes));
+    const char* burstable = type.sustained_share > 0 ? ", burstable" : "";
+    all.push_back({type.name, fmt::format("{} ({} vCPU, {}{})", type.name, type.cores, memory, burstable)});
   };
   for (const OwnMachine& own : source.scenario().topology.machines) add(own.type);
   const cost::PriceBook* prices = source.scenario().prices.get();

@@ -1,6 +1,7 @@
 #include "scenarios/catalog/reader/clouds.hpp"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -24,6 +25,15 @@ std::vector<MachineOffer> machine_offers(const Catalogs& catalogs, const cost::P
     return std::tie(a.month.micros, a.machine.name) < std::tie(b.month.micros, b.machine.name);
   });
   return offers;
+}
+
+std::vector<std::string> steady_machine_types(const cost::PriceBook& prices) {
+  std::set<std::string_view> burstable;
+  for (const cost::MachinePrice& row : prices.machines)
+    if (row.family == "burstable") burstable.insert(row.type);
+  std::vector<std::string> types = cost::machine_types(prices);
+  std::erase_if(types, [&](const std::string& type) { return burstable.contains(cost::current_name(prices, type)); });
+  return types;
 }
 
 }  // namespace nines::scenarios

@@ -11,6 +11,7 @@
 
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
+#include "scenarios/catalog/reader/clouds.hpp"
 #include "scenarios/explain/remedy.hpp"
 #include "scenarios/explain/repair/deciding.hpp"
 #include "scenarios/explain/repair/scenario_keys.hpp"
@@ -63,7 +64,7 @@ std::vector<std::string> values_of_field(const std::string& field, const Source&
   const Cluster& cluster = scenario.clusters.front();
   if (field == "partitions") return other_amounts(std::to_string(cluster.partitions));
   if (field == "replicas") return {"3", "4", "5"};
-  if (field == "machine" && scenario.prices) return cost::machine_types(*scenario.prices);
+  if (field == "machine" && scenario.prices) return steady_machine_types(*scenario.prices);
   if (field != "product") return {};
   std::string newest;
   for (const ProfileEntry& entry : source.catalogs().profiles) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "analysis/report/layout.hpp"
 #include "scenarios/catalog/reader/hardware.hpp"
 
 namespace nines::scenarios {
@@ -13,9 +14,7 @@ void warn_of_unknown_type(const PoolDocument& written, const Catalogs& catalogs,
   known.reserve(topology.machines.size() + catalogs.machines.size());
   for (const OwnMachine& own : topology.machines) known.push_back(own.type.name);
   for (const MachineType& type : catalogs.machines) known.push_back(type.name);
-  const std::string near = nearest(*written.type, known);
-  context.warning(written.type.place, "no machine type is called '" + *written.type + "'" + (near.empty() ? "" : "; did you mean '" + near + "'?") +
-                                          "; it is taken for one of four cores as fast as m6i.xlarge's. To define it, use topology.machines");
+  context.warning(written.type.place, unknown_machine_said(*written.type, nearest(*written.type, known)));
 }
 
 void check_machine_memory(const Written<std::int64_t>& memory, Context& context) {
@@ -50,6 +49,12 @@ const MachineType* find_machine_type(const Catalogs& catalogs, const Topology& t
 }
 
 bool has_known_cores(const NodePool& pool) { return !pool.machine.name.empty() || !pool.machine.source.empty(); }
+
+Wording unknown_machine_said(const std::string& type, const std::string& similar) {
+  return "'" + analysis::plain(type) + "' is not a known machine type" + as_hint(similar.empty() ? "" : " (did you mean '" + similar + "'?)") +
+         ", so the figures assume the 4 vCPUs of an m6i.xlarge" +
+         as_hint(". Give its node pool 'cores', 'memory' and 'price', or define the type under topology.machines");
+}
 
 void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, const Topology& topology, NodePool& pool, Context& context) {
   const std::string path = "topology.nodePools." + *written.name + ".type";

@@ -73,7 +73,8 @@ TEST(PriceCatalogues, SayOfEveryRowWhereItComesFromAndWhen) {
 // on that, so these outliers are correct.
 bool is_cheap_in_india(const cost::Outlier& outlier) {
   static const std::set<std::string> regions{"ap-south-1", "ap-south-2", "centralindia", "jioindiacentral", "jioindiawest", "asia-south1"};
-  const bool is_amd_or_arm = outlier.type.starts_with("m6g.") || outlier.type == "Standard_D4as_v5" || outlier.type == "n2d-standard-4";
+  const bool is_amd_or_arm =
+      outlier.type.starts_with("m6g.") || outlier.type.starts_with("t4g.") || outlier.type == "Standard_D4as_v5" || outlier.type == "n2d-standard-4";
   return is_amd_or_arm && regions.contains(outlier.region);
 }
 

@@ -124,7 +124,7 @@ TEST(MachineSpeed, ATableWithOnlyTheReleasedColumnsScalesAnM6i) {
     if (file.name.ends_with("machines/gcp.csv")) {
       file.text = "type,older_name,family,cores,memory_gib,speed,network_gbit_s,source\n";
       for (const MachineType& type : embedded_catalogs().machines)
-        if (type.name.find("-standard-") != std::string::npos || type.name.find("-highmem-") != std::string::npos)
+        if (type.name.starts_with("e2-") || type.name.find("-standard-") != std::string::npos || type.name.find("-highmem-") != std::string::npos)
           file.text += type.name + ",,general,4,16,2,10,mine\n";
     }
   }
