@@ -234,7 +234,7 @@ tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& c
   loaded.texts = with_files_of(basis, loaded.texts);
   if (incident) loaded.attachments.push_back({incident->beside.scenario.text, inputs.scenario.text});
   if (basis != nullptr) loaded.attachments.push_back({basis_attachment, stored_text(*basis)});
-  auto files = read_catalog_files(catalog_paths(inputs.scenario, applied), inputs);
+  auto files = read_catalog_files(catalog_paths(inputs.scenario, applied), inputs, catalogs);
   if (!files) return refuse(files.error(), loaded.texts);
   inputs.catalogs = std::move(*files);
   for (const SourceFile& file : inputs.catalogs) loaded.attachments.push_back({file.name, file.text});
@@ -283,7 +283,7 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
   loaded.text = loaded.texts.front().text;
   loaded.own_texts = std::exchange(loaded.texts, with_files_of(space.basis.get(), loaded.texts));
   std::vector<CatalogPath> paths = catalog_paths(inputs.scenario, space.settings);
-  auto files = read_catalog_files(paths, inputs);
+  auto files = read_catalog_files(paths, inputs, catalogs);
   if (!files) return refuse(files.error(), loaded.texts);
   auto scenario = read_scenario(inputs.scenario, space.basis.get(), *catalogs_with(catalogs, *files), space.settings);
   if (!scenario) return refuse(Exit::scenario_invalid, scenario.error(), loaded.texts);
@@ -301,7 +301,7 @@ tl::expected<LoadedSweep, Refusal> assemble(std::vector<SourceFile> texts, const
   const auto of_axes = catalog_paths(inputs.scenario, space.settings, space.sweep);
   if (!of_axes) return refuse(Exit::scenario_invalid, of_axes.error(), loaded.texts);
   paths.insert(paths.end(), of_axes->begin(), of_axes->end());
-  if (!of_axes->empty()) files = read_catalog_files(paths, inputs);
+  if (!of_axes->empty()) files = read_catalog_files(paths, inputs, catalogs);
   if (!files) return refuse(files.error(), loaded.texts);
   loaded.catalog_files = std::move(*files);
   loaded.catalogs = catalogs_with(catalogs, loaded.catalog_files);

@@ -249,7 +249,7 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
     if (!read) return tl::unexpected(std::move(read.error()));
     files = std::move(*read);
   }
-  auto own_catalogs = read_catalog_files(catalog_paths(inputs.scenario, settings), inputs);  // They may define the machine.
+  auto own_catalogs = read_catalog_files(catalog_paths(inputs.scenario, settings), inputs, catalogs);  // They may define the machine.
   if (!own_catalogs) return tl::unexpected(std::move(own_catalogs.error()));
   inputs.catalogs = std::move(*own_catalogs);
   const Inputs given = inputs;

@@ -10,6 +10,7 @@
 #include "scenarios/catalog/reader/prices_document.hpp"
 #include "scenarios/catalog/reader/mode_document.hpp"
 #include "scenarios/catalog/reader/product.hpp"
+#include "scenarios/catalog/reader/profile_bases.hpp"
 #include "scenarios/catalog/reader/services_document.hpp"
 
 namespace nines::scenarios {
@@ -79,14 +80,14 @@ void add_prices(const Node& root, Catalogs& catalogs, Context& context) {
   if (Object<PricesDocument>::read(root, document, context) && to_book(document, *book, context)) catalogs.prices.push_back(std::move(book));
 }
 
-void add_file(const Result<Node>& root, Catalogs& catalogs, Context& context) {
+void add_file(Result<Node> root, const SourceFile& file, const ProfileBases& bases, Catalogs& catalogs, Context& context) {
   if (!root) {
     for (const auto& error : root.error()) context.error(error.place, error.what);
     return;
   }
   const Node* kind = root->find("kind");
   const std::string name = kind == nullptr ? "" : kind->text;
-  if (name == "Profile") return add_profile(*root, catalogs, context);
+  if (name == "Profile") return add_profile(std::move(*root), file, bases, catalogs, context);
   if (name == "Distances") return add_distances(*root, catalogs, context);
   if (name == "Disks") return add_disks(*root, catalogs, context);
   if (name == "Machines") return add_machines(*root, catalogs, context);
@@ -109,38 +110,7 @@ void check_unique(const Entries& entries, const char* what, NameOf name_of, Cont
       if (!seen.insert(name).second) context.error(Place{}, std::string("two ") + what + " are called '" + name + "'");
 }
 
-}  // namespace
-
-const ProfileEntry* Catalogs::profile(std::string_view name) const {
-  for (const auto& entry : profiles)
-    if (entry.profile.name == name || std::find(entry.aliases.begin(), entry.aliases.end(), name) != entry.aliases.end()) return &entry;
-  return nullptr;
-}
-
-const ServiceCatalog* Catalogs::services_of(std::string_view profile) const {
-  const ProfileEntry* entry = this->profile(profile);
-  for (const std::string_view name : {profile, entry == nullptr ? profile : std::string_view(product_or_default(entry->product).services_of)})
-    for (const ServiceCatalog& catalog : services)
-      if (std::find(catalog.profiles.begin(), catalog.profiles.end(), name) != catalog.profiles.end()) return &catalog;
-  return nullptr;
-}
-
-std::vector<std::string> Catalogs::price_names() const {
-  std::vector<std::string> names;
-  for (const auto& book : prices) names.push_back(book->name);
-  return names;
-}
-
-Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files) {
-  return read_catalogs_with(files, [](const SourceFile& file) { return parse_yaml(file.text, file.name); });
-}
-
-Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&)) {
-  Catalogs catalogs;
-  Context context;
-  for (const auto& file : files)
-    if (!is_table(file)) add_file(parse(file), catalogs, context);
-  add_tables(files, catalogs, context);
+Result<Catalogs> finished_catalogs(Catalogs catalogs, Context& context) {
   using Names = std::vector<std::string>;
   check_unique(
       catalogs.profiles, "profiles",
@@ -167,6 +137,53 @@ Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result
   link_client_libraries(catalogs);
   if (context.error_count() > 0) return fail(context.finish());
   return catalogs;
+}
+
+}  // namespace
+
+const ProfileEntry* Catalogs::profile(std::string_view name) const {
+  for (const auto& entry : profiles)
+    if (entry.profile.name == name || std::find(entry.aliases.begin(), entry.aliases.end(), name) != entry.aliases.end()) return &entry;
+  return nullptr;
+}
+
+const ServiceCatalog* Catalogs::services_of(std::string_view profile) const {
+  const ProfileEntry* entry = this->profile(profile);
+  std::vector<std::string_view> names{profile};
+  if (entry != nullptr) {
+    names.insert(names.end(), entry->services_from.begin(), entry->services_from.end());
+    names.emplace_back(product_or_default(entry->product).services_of);
+  }
+  for (const std::string_view name : names)
+    for (const ServiceCatalog& catalog : services)
+      if (std::find(catalog.profiles.begin(), catalog.profiles.end(), name) != catalog.profiles.end()) return &catalog;
+  return nullptr;
+}
+
+std::vector<std::string> Catalogs::price_names() const {
+  std::vector<std::string> names;
+  for (const auto& book : prices) names.push_back(book->name);
+  return names;
+}
+
+Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files) {
+  return read_catalogs_with(files, [](const SourceFile& file) { return parse_yaml(file.text, file.name); });
+}
+
+Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&)) {
+  Catalogs catalogs;
+  Context context;
+  for (const auto& file : files)
+    if (!is_table(file)) add_file(parse(file), file, {.files = files}, catalogs, context);
+  add_tables(files, catalogs, context);
+  return finished_catalogs(std::move(catalogs), context);
+}
+
+Result<Catalogs> read_catalog_file(const SourceFile& file, const ProfileBases& bases) {
+  Catalogs catalogs;
+  Context context;
+  add_file(parse_yaml(file.text, file.name), file, bases, catalogs, context);
+  return finished_catalogs(std::move(catalogs), context);
 }
 
 }  // namespace nines::scenarios

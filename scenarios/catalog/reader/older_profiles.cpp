@@ -32,6 +32,23 @@ Product product_implied_by_name(const ProfileEntry& entry) {
   return product;
 }
 
+std::string implied_product_as_yaml(const ProfileEntry& entry) {
+  const Product product = product_implied_by_name(entry);
+  std::string yaml = "{name: \"" + product.words.name + "\", words: {broker: " + product.words.broker + '}';
+  if (!product.chart.empty()) yaml += ", chart: \"" + product.chart + '"';
+  const auto add = [&](bool applies, const std::string& key, const std::string& value) {
+    if (applies) yaml += ", " + key + ": {value: " + value + ", source: \"the name of the base profile\"}";
+  };
+  add(product.counts_instances(), "load", "process-instances");
+  add(product.has_region_failover, "regionFailover", "true");
+  add(!product.three_zones_by.empty(), "threeZonesBy", '"' + product.three_zones_by + '"');
+  add(product.equal_zones == EqualZones::first_leads, "equalZones", "first-leads");
+  add(product.compresses, "compresses", "true");
+  add(product.has_continuous_backups, "continuousBackups", "true");
+  add(!product.zone_aware_since.empty(), "zoneAwareSince", '"' + product.zone_aware_since + '"');
+  return yaml + '}';
+}
+
 void imply_rules_of_in_sync(Product& product) {
   product.retries = true;
   product.members.can_change = false;

@@ -2,6 +2,8 @@
 // from their section `inSync:`. This is the only code that draws such conclusions.
 #pragma once
 
+#include <string>
+
 #include "scenarios/catalog/reader/catalogs.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 
@@ -9,6 +11,9 @@ namespace nines::scenarios {
 
 // The rules that a profile with this name and these aliases had.
 Product product_implied_by_name(const ProfileEntry& entry);
+
+// The same rules as the YAML of a section `product:`, so that an extension with another name inherits them.
+std::string implied_product_as_yaml(const ProfileEntry& entry);
 
 // Gives a product the rules that a section `inSync:` once implied.
 void imply_rules_of_in_sync(Product& product);

@@ -1,6 +1,8 @@
 // Reads a catalogue of the kind Profile.
 #include <memory>
 
+#include <fmt/format.h>
+
 #include "scenarios/catalog/reader/catalog_document.hpp"
 #include "scenarios/catalog/reader/catalog_kinds.hpp"
 #include "scenarios/catalog/reader/detail/footprint_document.hpp"
@@ -10,6 +12,7 @@
 #include "scenarios/catalog/reader/older_profiles.hpp"
 #include "scenarios/catalog/reader/product_document.hpp"
 #include "scenarios/catalog/reader/profile_document.hpp"
+#include "scenarios/catalog/reader/profile_tree.hpp"
 #include "scenarios/catalog/reader/service_document.hpp"
 
 namespace nines::scenarios {
@@ -36,7 +39,8 @@ struct LargestTestsDocument {
 };
 
 struct ProfileCatalogDocument {
-  Written<std::string> api_version, kind;
+  Written<std::string> api_version, kind, extends;
+  std::vector<std::string> without;
   Cited<Groups> groups;
   CatalogMetadata metadata;
   RaftDocument raft;
@@ -146,6 +150,8 @@ struct Table<ProfileCatalogDocument> {
         required<Constant<CatalogVersion>, &D::api_version>("apiVersion", "The version of this format."),
         required<Name, &D::kind>("kind", "Profile."),
         required<Object<CatalogMetadata>, &D::metadata>("metadata", "Name, description and aliases."),
+        optional_field<Name, &D::extends>("extends", "The profile whose values apply where this one gives none."),
+        optional_field<List<Text>, &D::without>("without", "Keys of that profile that are not inherited."),
         optional_field<Sourced<Enum<Groups>>, &D::groups>("groups", "one: the product is a single Raft group. many (default): it has partitions."),
         optional_field<Object<ProductDocument>, &D::product>("product", "Its words, placement, limits and rules of sizing."),
         required<SourcedRaft, &D::raft>("raft", "Timers and rules, each {value, source}."),
@@ -165,12 +171,60 @@ struct Table<ProfileCatalogDocument> {
   }
 };
 
-void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
-  ProfileCatalogDocument document;
-  if (!Object<ProfileCatalogDocument>::read(root, document, context)) return;
+namespace {
+
+std::vector<std::string> keys_of_table(const AnyFields& fields) {
+  std::vector<std::string> keys;
+  keys.reserve(fields.count);
+  for (std::size_t i = 0; i < fields.count; ++i) keys.emplace_back(fields[i].name);
+  return keys;
+}
+
+// The decoder would report each missing key, although one line would supply them all. A misspelt key is an
+// error of its own, and does not count as missing.
+bool check_complete(const Node& root, Context& context) {
+  const std::pair<std::string, AnyFields> sections[]{
+      {"raft", keys_of_raft_section()}, {"service", keys_of_service_section()}, {"flowControl", any(Table<CitedFlow>::fields())}};
+  const std::vector<std::string> top = keys_of_table(any(Table<ProfileCatalogDocument>::fields()));
+  std::vector<std::string> missing;
+  for (const auto& [name, fields] : sections) {
+    const Node* section = root.find(name);
+    if (section == nullptr && is_misspelt(root, name, top)) continue;
+    for (std::size_t i = 0; i < fields.count; ++i) {
+      const char* key = fields[i].name;
+      if (fields[i].fallback != nullptr || (section != nullptr && section->find(key) != nullptr)) continue;
+      if (section == nullptr || !is_misspelt(*section, key, keys_of_table(fields))) missing.push_back(name + '.' + key);
+    }
+  }
+  if (missing.size() < 2) return true;
+  check_map(root, top, context);
+  if (is_misspelt(root, "extends", top)) return false;
+  for (const auto& [name, fields] : sections)
+    if (const Node* section = root.find(name)) check_map(*section, keys_of_table(fields), context);
+  return context.error(root.place, fmt::format("this profile lacks {} required keys, such as {} and {}. To inherit them, add "
+                                               "'extends: NAME' with a similar profile from 'nines list', such as etcd-3.6",
+                                               missing.size(), missing[0], missing[1]));
+}
+
+// The explanations list all values of the main sections. They list other values only if these have no source.
+void explain_section(const Node& map, const std::string& prefix, std::vector<Explanation>& explanations) {
+  const bool is_main =
+      prefix == "raft." || prefix == "inSync." || prefix == "service." || prefix == "start." || prefix == "footprint." || prefix == "product.";
+  for (const Node::Entry& entry : map.entries) {
+    const Node *value = entry.value.find("value"), *source = entry.value.find("source");
+    if (value == nullptr || source == nullptr) {
+      if (!prefix.empty()) explain_section(entry.value, prefix + entry.key + '.', explanations);
+    } else if (is_main || source->text.starts_with(plain_value_source)) {
+      explanations.push_back({prefix + entry.key, value->flow(), source->flow(), Place{}});
+    }
+  }
+}
+
+ProfileEntry entry_of_profile(const Node& root, const ProfileCatalogDocument& document, Context& context) {
   ProfileEntry entry;
   entry.profile.name = *document.metadata.name;
-  if (!apply(document.raft, entry.profile, root.place, context)) return;
+  entry.profile.rebalance = *document.raft.rebalance;
+  if (!apply(document.raft, entry.profile, root.place, context)) return entry;
   apply(document.service, entry.costs);
   apply(document.start, entry.start);
   apply(document.footprint, entry.footprint);
@@ -205,15 +259,43 @@ void add_profile(const Node& root, Catalogs& catalogs, Context& context) {
   // A leader must send again what a follower has cut off.
   if (product.truncates_damaged_log && !product.in_sync) entry.profile.match_may_fall = true;
   entry.product = std::make_shared<const Product>(std::move(product));
-  for (const char* section : {"raft", "inSync", "service", "start", "footprint", "product"}) {
-    const Node* values = root.find(section);
-    if (values == nullptr) continue;
-    for (const auto& value : values->entries)
-      if (const Node* source = value.value.find("source"))  // The words of a product have none.
-        entry.explanations.push_back({std::string(section) + '.' + value.key, value.value.find("value")->flow(), source->flow(), Place{}});
-  }
+  explain_section(root, "", entry.explanations);
+  for (const std::string key : {"raft", "inSync", "service", "start", "footprint", "product", "support", "measured"})
+    if (const Node* section = root.find(key)) explain_section(*section, key + '.', entry.explanations);
   add_flow(*root.find("flowControl"), entry);
-  catalogs.profiles.push_back(std::move(entry));
+  return entry;
+}
+
+}  // namespace
+
+std::optional<ProfileEntry> read_profile(Node root, const SourceFile& file, const ProfileEntry* base, Context& context) {
+  const std::size_t errors = context.error_count();
+  const bool has_plain_values = cite_plain_values(root);
+  const auto gives = [&](const char* section, const char* key) {
+    const Node* map = root.find(section);
+    return map != nullptr && map->find(key) != nullptr;
+  };
+  const bool names_services = gives("product", "servicesOf"), gives_rebalance = gives("raft", "rebalance");
+  if (base != nullptr)
+    inherit_values(root, *base, context);
+  else if (!check_complete(root, context))
+    return std::nullopt;
+  else if (const Node* without = root.find("without"))
+    context.error(without->place, "'without' applies only to a profile with 'extends'");
+  ProfileCatalogDocument document;
+  if (!Object<ProfileCatalogDocument>::read(root, document, context) || context.error_count() > errors) return std::nullopt;
+  // As in a scenario, an inherited 'rebalance' is no error if the extension turns priorities off.
+  document.raft.rebalance.given = gives_rebalance;
+  ProfileEntry entry = entry_of_profile(root, document, context);
+  if (context.error_count() > errors) return std::nullopt;
+  entry.text = std::make_shared<const std::string>(base != nullptr || has_plain_values ? root.written() : file.text);
+  if (base == nullptr) return entry;
+  // A profile that replaces its base must still answer to the base's other names.
+  if (entry.profile.name == base->profile.name && entry.aliases.empty()) entry.aliases = base->aliases;
+  if (names_services) return entry;
+  entry.services_from = base->services_from;
+  entry.services_from.insert(entry.services_from.begin(), base->profile.name);
+  return entry;
 }
 
 }  // namespace nines::scenarios

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "scenarios/catalog/reader/catalog_kinds.hpp"
+
 namespace nines::scenarios {
 
 template <>
@@ -325,6 +327,8 @@ Fields<RaftDocument> sourced_fields() {
 bool SourcedRaft::read(const Node& node, RaftDocument& out, Context& context) { return read_fields(node, sourced_fields(), out, context); }
 
 std::string SourcedRaft::schema(Definitions& definitions) { return schema_of(sourced_fields(), definitions); }
+
+AnyFields keys_of_raft_section() { return any(sourced_fields()); }
 
 std::vector<std::pair<std::string, Duration>> derived_waits(const raft::Profile& profile) {
   return {{"electionTimeoutMax", profile.election_timeout_max},   {"tick", profile.tick},

@@ -1,5 +1,7 @@
 #include "scenarios/catalog/reader/service_document.hpp"
 
+#include "scenarios/catalog/reader/catalog_kinds.hpp"
+
 #include <array>
 
 namespace nines::scenarios {
@@ -65,6 +67,8 @@ bool SourcedService::read(const Node& node, ServiceDocument& out, Context& conte
 }
 
 std::string SourcedService::schema(Definitions& definitions) { return schema_of(sourced_service_fields(), definitions); }
+
+AnyFields keys_of_service_section() { return any(sourced_service_fields()); }
 
 void apply(const ServiceDocument& document, AppendCosts& costs) {
   const auto lay_seconds = [](const Cited<Duration>& cited, double& target) {

@@ -16,6 +16,7 @@
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/catalog/reader/profile_bases.hpp"
 #include "scenarios/cli/batch/batch_journal.hpp"
 #include "scenarios/cli/commands/requirements.hpp"
 #include "scenarios/cli/moved_settings.hpp"
@@ -160,16 +161,38 @@ std::optional<CheckedFile> checked_answer(const std::string& operand, const std:
   return can_be_read_again(operand) ? with_outcome(file, read_result(operand, embedded_catalogs()), {}, Exit::input_or_output) : file;
 }
 
-// Nothing if the file is not a catalogue that a scenario can name.
+// The YAML files in the folder of this one, in the order of their names.
+std::vector<SourceFile> yaml_files_beside(const std::string& name) {
+  const std::filesystem::path folder = std::filesystem::path(name).parent_path();
+  std::vector<SourceFile> files;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder.empty() ? "." : folder, error), end; !error && entry != end; entry.increment(error)) {
+    const std::filesystem::path path = folder / entry->path().filename();
+    std::error_code ignored;
+    if ((path.extension() != ".yaml" && path.extension() != ".yml") || !entry->is_regular_file(ignored)) continue;
+    if (auto text = read_text(path.string(), Limits{}.bytes)) files.push_back({path.string(), std::move(*text)});
+  }
+  std::ranges::sort(files, {}, &SourceFile::name);
+  return files;
+}
+
+// Nothing if the file is not a catalogue that a scenario can name. No scenario lists the bases of a profile here,
+// so one that is not built in is looked for in the same folder.
 std::optional<CheckedFile> checked_catalog_file(const SourceFile& source) {
   const auto root = parse_yaml(source.text, source.name);
   const Node* kind = root ? root->find("kind") : nullptr;
   if (kind == nullptr) return std::nullopt;
   const std::string_view key = catalog_key_for(kind->text);
   if (key.empty()) return std::nullopt;
-  const CheckedFile file{.kind = "a catalogue of kind " + kind->text,
-                         .command = "nines run SCENARIO --set " + quoted(fmt::format("catalogs.{}={}", key, source.name))};
-  return with_outcome(file, read_catalogs({source}), source.text);
+  const Node* extends = root->find("extends");
+  const bool has_own_base = extends != nullptr && embedded_catalogs().profile(extends->text) == nullptr;
+  const std::vector<SourceFile> others = has_own_base ? yaml_files_beside(source.name) : std::vector<SourceFile>();
+  const ProfileBases bases{others, &embedded_catalogs()};
+  std::string paths = source.name;
+  for (const std::string& base : files_of_bases(*root, bases)) paths += ", " + base;
+  if (paths != source.name) paths = '[' + paths + ']';
+  const CheckedFile file{.kind = "a catalogue of kind " + kind->text, .command = "nines run SCENARIO --set " + quoted(fmt::format("catalogs.{}={}", key, paths))};
+  return with_outcome(file, read_catalog_file(source, bases), source.text);
 }
 
 CheckedFile checked_log(const std::string& operand, const SourceFile& source) {

@@ -12,6 +12,7 @@
 #include "analysis/stats/provenance.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/catalog/reader/client_document.hpp"
+#include "scenarios/catalog/reader/profile_bases.hpp"
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
@@ -30,12 +31,12 @@ const char* kinds_for_key(std::string_view key) {
 }
 
 // Decodes one file, which must have a kind that its key takes.
-Result<Catalogs> checked_catalog(const CatalogPath& named, const SourceFile& file) {
+Result<Catalogs> checked_catalog(const CatalogPath& named, const SourceFile& file, const ProfileBases& bases) {
   const auto root = parse_yaml(file.text, file.name);
   if (!root) return fail(root.error());
   const Node* kind = root->find("kind");
   const std::string_view key = kind == nullptr ? "" : catalog_key_for(kind->text);
-  if (key == named.key) return read_catalogs({file});
+  if (key == named.key) return read_catalog_file(file, bases);
   return fail(kind == nullptr ? root->place : kind->place, fmt::format("catalogs.{} takes a file with 'kind: {}'{}", named.key, kinds_for_key(named.key),
                                                                        key.empty() ? "" : fmt::format("; name this file under catalogs.{}", key)));
 }
@@ -63,8 +64,8 @@ void replace_entries(std::vector<Entry>& all, const std::vector<Entry>& own, Nam
   all.insert(all.begin(), own.begin(), own.end());
 }
 
-void add_own_catalog(const SourceFile& file, Catalogs& all) {
-  auto own = read_catalogs({file});
+void add_own_catalog(const SourceFile& file, const ProfileBases& bases, Catalogs& all) {
+  auto own = read_catalog_file(file, bases);
   SIM_CHECK(own.has_value(), "a catalogue file was checked when it was read");
   for (const auto& book : own->prices) {
     auto renamed = std::make_shared<cost::PriceBook>(*book);
@@ -97,11 +98,11 @@ std::string catalog_location(const CatalogPath& named, const Inputs& inputs) {
   return is_typed && (is_present(named.path) || !is_present(beside)) ? named.path : beside;
 }
 
-tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std::vector<CatalogPath>& paths, const Inputs& inputs, const Catalogs& /*base*/) {
+tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std::vector<CatalogPath>& paths, const Inputs& inputs, const Catalogs& base) {
   std::vector<SourceFile> files;
   LoadFailure failure{.kind = LoadFailure::Kind::invalid, .errors = {}, .texts = {inputs.scenario}};
-  std::set<std::pair<std::string, std::string>> checked;  // Keys and paths.
-  std::map<std::string, std::string> defined_in;
+  std::set<std::pair<std::string, std::string>> seen;              // Keys and paths.
+  std::vector<std::pair<const CatalogPath*, SourceFile>> located;  // These are named by their locations, for errors.
   for (const CatalogPath& named : paths) {
     const auto stored = std::find_if(inputs.catalogs.begin(), inputs.catalogs.end(), [&](const SourceFile& one) { return one.name == named.path; });
     const std::string location = catalog_location(named, inputs);
@@ -112,11 +113,15 @@ tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std:
       files.push_back({named.path, *text});
     else if (earlier->text != *text)
       failure.errors.push_back({named.place, fmt::format("'{}' names two files in different folders: rename one of them", named.path)});
-    if (!checked.emplace(named.key, named.path).second) continue;
-    const auto own = checked_catalog(named, failure.texts.emplace_back(SourceFile{location, *text}));
+    if (seen.emplace(named.key, named.path).second) located.emplace_back(&named, SourceFile{location, *text});
+  }
+  std::map<std::string, std::string> defined_in;
+  for (const auto& [path, file] : located) {
+    const CatalogPath& named = *path;
+    const auto own = checked_catalog(named, failure.texts.emplace_back(file), {files, &base});
     if (!own) {
       for (Error error : own.error()) {
-        if (error.place.file.empty()) error.place.file = location;
+        if (error.place.file.empty()) error.place.file = file.name;
         failure.errors.push_back(std::move(error));
       }
       continue;
@@ -132,7 +137,7 @@ tl::expected<std::vector<SourceFile>, LoadFailure> read_catalog_files(const std:
 SharedCatalogs catalogs_with(const Catalogs& base, const std::vector<SourceFile>& files) {
   if (files.empty()) return {SharedCatalogs(), &base};
   auto all = std::make_shared<Catalogs>(base);
-  for (const SourceFile& file : files) add_own_catalog(file, *all);
+  for (const SourceFile& file : files) add_own_catalog(file, {files, &base}, *all);
   link_client_libraries(*all);
   return all;
 }

@@ -80,7 +80,7 @@ struct Source::Parts {
 
   // Reads the catalogue files before it decodes the scenario.
   Loaded load() && {
-    auto files = read_catalog_files(catalog_paths(inputs.scenario, settings), inputs);
+    auto files = read_catalog_files(catalog_paths(inputs.scenario, settings), inputs, *base);
     if (!files) return tl::unexpected(std::move(files.error()));
     inputs.catalogs = std::move(*files);
     catalogs = catalogs_with(*base, inputs.catalogs);

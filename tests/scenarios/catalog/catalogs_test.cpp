@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "scenarios/catalog/reader/profile_tree.hpp"
 #include "tests/scenarios/schema/files.hpp"
 
 namespace nines::scenarios {
@@ -122,6 +123,7 @@ TEST(Catalogues, EveryProfileNamesASourceForEveryValue) {
     EXPECT_GE(std::count_if(entry.explanations.begin(), entry.explanations.end(), is_required), entry.profile.name.starts_with("zeebe") ? 68 : 64)
         << entry.profile.name;
     for (const auto& value : entry.explanations) EXPECT_GT(value.source.size(), 5u) << entry.profile.name << ' ' << value.path;
+    EXPECT_EQ(entry.text->find(plain_value_source), std::string::npos) << entry.profile.name << " has a plain value";
   }
 }
 
@@ -242,12 +244,12 @@ TEST(Catalogues, ADistanceLiesBetweenTwoRegionsOnce) {
             "10:15: this pair is there twice\n11:15: a distance lies between two different regions\n");
 }
 
-TEST(Catalogues, AProfileNamesASourceForEveryValue) {
+TEST(Catalogues, AProfileMayLeaveOutASourceButNoValue) {
   std::string text = text_of(source_tree() / "scenarios/catalog/profiles/etcd-3.5.yaml");
   const std::size_t at = text.find("  heartbeat: ");
   text.replace(at, text.find('\n', at) - at, "  heartbeat: 100ms");
-  EXPECT_NE(refusal({{"a", text}}).find("expected a map"), std::string::npos);
-  text.replace(at, text.find('\n', at) - at, "  heartbeat: {value: 100ms}");
+  EXPECT_EQ(refusal({{"a", text}}), "accepted");
+  text.replace(at, text.find('\n', at) - at, "  heartbeat: {source: me}");
   EXPECT_NE(refusal({{"a", text}}).find("expected {value: ..., source: ...}"), std::string::npos);
   text.replace(at, text.find('\n', at) - at, "  heartbeat: {value: 2s, source: me}");
   EXPECT_NE(refusal({{"a", text}}).find("the heartbeat must be shorter than the election timeout"), std::string::npos);
