@@ -82,7 +82,7 @@ Series::Series(const world::Options& options) : reducer_(options), longest_besid
 }
 
 void Series::add(const world::Record& record) {
-  const std::span<const ClusterEpisodes> episodes = reducer_.reduce(record);
+  const std::span<const ClusterEpisodes> episodes = reducer_.reduce_downtime(record);
   for (std::size_t c = 0; c < clusters_.size(); ++c) {
     Duration down{0}, beside{0};
     for (const Episode& episode : episodes[c].down) {

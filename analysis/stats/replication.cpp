@@ -16,13 +16,32 @@
 namespace nines::analysis {
 namespace {
 
+// The outages of each partition are already in order, so it is enough to merge these runs. `merged` and `ends` are scratch.
+template <class Down>
+void merge_sorted_runs(std::vector<Down>& downs, std::vector<Down>& merged, std::vector<std::size_t>& ends) {
+  const auto is_before = [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); };
+  ends.clear();
+  for (std::size_t i = 1; i <= downs.size(); ++i)
+    if (i == downs.size() || is_before(downs[i], downs[i - 1])) ends.push_back(i);
+  if (ends.size() > 1) merged.resize(downs.size());
+  while (ends.size() > 1) {
+    const Down* from = downs.data();
+    std::size_t begin = 0;
+    for (std::size_t run = 0; run < ends.size(); run += 2) {
+      const std::size_t middle = ends[run], end = ends[std::min(run + 1, ends.size() - 1)];
+      std::merge(from + begin, from + middle, from + middle, from + end, merged.data() + begin, is_before);
+      begin = ends[run / 2] = end;
+    }
+    ends.resize((ends.size() + 1) / 2);
+    downs.swap(merged);
+  }
+}
+
 // Sorts by start, then by partition. `downs` come by partition. Thousands of partitions share few starts, so it counts those.
 template <class Down>
-void sort_by_start(std::vector<Down>& downs) {
+void sort_by_start(std::vector<Down>& downs, std::vector<Down>& merged, std::vector<std::size_t>& ends) {
   constexpr std::size_t many = 50'000;
-  if (downs.size() < many)
-    return std::sort(downs.begin(), downs.end(),
-                     [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); });
+  if (downs.size() < many) return merge_sorted_runs(downs, merged, ends);
   std::unordered_map<std::int64_t, std::size_t> places;
   std::vector<std::int64_t> starts;
   for (const Down& down : downs)
@@ -194,13 +213,11 @@ bool Reducer::ends_with_a_repair(const world::Outage& outage) const {
   return outage.end - outage.start > repairs_.election();
 }
 
-// Clients do not know what hit them; the partition's own outage at the time does.
+// Clients do not know what hit them, but the partition's own outage at the time does. `begun` ends with the last of the record's outages
+// that began by the end of this one.
 Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, std::span<const world::Outage> begun) const {
-  const auto later = std::upper_bound(begun.begin(), begun.end(), outage, [](const world::ClientOutage& mine, const world::Outage& other) {
-    return std::tie(mine.partition, mine.end) < std::tie(other.partition, other.start);
-  });
   Down down{outage.start, outage.end, outage.partition.value, world::no_mode, outage.end - outage.start > repairs_.client_election()};
-  for (auto behind = later; behind != begun.begin();) {
+  for (auto behind = begun.end(); behind != begun.begin();) {
     --behind;
     if (behind->partition != outage.partition || behind->end < outage.start) break;
     if (down.mode == world::no_mode) down.mode = behind->mode;
@@ -215,7 +232,7 @@ Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, std::span<c
 // Intervals that touch are joined: [a, b) and [b, c) are one episode.
 void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) {
   episodes.clear();
-  sort_by_start(downs);
+  sort_by_start(downs, merged_, run_ends_);
   Instant end = long_ago;
   Duration slowest{0};
   for (const Down& down : downs) {
@@ -329,54 +346,55 @@ void Reducer::reduce_topics(std::size_t cluster, const world::Record& record) {
   }
 }
 
-std::span<const ClusterEpisodes> Reducer::reduce(const world::Record& record) {
-  const Instant horizon = Instant{} + record.horizon;
-  const auto sort_out = [&](const auto& list, const auto& to_down) {
-    for (auto& downs : downs_) downs.clear();
-    for (const auto& item : list) {
-      SIM_CHECK(item.partition.value < copies_.size(), "a record names a partition that its world does not have");
-      if (copies_[item.partition.value] == 0) continue;
-      Down down = to_down(item);
-      down.copies = copies_[down.partition];
-      SIM_CHECK(down.start >= Instant{} && down.start <= down.end && down.end <= horizon, "an outage lies within its run");
-      if (down.start < down.end) downs_[layout_.cluster_of(down.partition)].push_back(down);
-    }
-  };
-  const auto number = [](PartitionId id) { return static_cast<std::uint32_t>(id.index()); };
+// Fills `downs_` with the items of a record's list.
+template <class List, class ToDown>
+void Reducer::sort_out(const List& list, Instant horizon, const ToDown& to_down) {
+  for (auto& downs : downs_) downs.clear();
+  for (const auto& item : list) {
+    SIM_CHECK(item.partition.value < copies_.size(), "a record names a partition that its world does not have");
+    if (copies_[item.partition.value] == 0) continue;
+    Down down = to_down(item);
+    down.copies = copies_[down.partition];
+    SIM_CHECK(down.start >= Instant{} && down.start <= down.end && down.end <= horizon, "an outage lies within its run");
+    if (down.start < down.end) downs_[downs_.size() == 1 ? 0 : layout_.cluster_of(down.partition)].push_back(down);
+  }
+}
 
+std::span<const ClusterEpisodes> Reducer::reduce_downtime(const world::Record& record) {
+  const Instant horizon = Instant{} + record.horizon;
   SIM_CHECK(std::is_sorted(record.outages.begin(), record.outages.end(),
                            [](const auto& x, const auto& y) { return std::tie(x.partition, x.start) < std::tie(y.partition, y.start); }),
             "a record's outages come by partition, then by start");
-  sort_out(record.outages, [&](const world::Outage& o) { return Down{o.start, o.end, number(o.partition), o.mode, ends_with_a_repair(o)}; });
+  sort_out(record.outages, horizon, [&](const world::Outage& o) { return Down{o.start, o.end, o.partition.value, o.mode, ends_with_a_repair(o)}; });
   for (std::size_t c = 0; c < clusters_.size(); ++c) {
     ClusterEpisodes& cluster = clusters_[c];
     join(downs_[c], cluster.down);
     intersect_all(c, cluster.down, cluster.blackout);
   }
 
-  sort_out(record.quorum_losses, [&](const world::QuorumLoss& q) { return Down{q.start, q.end, number(q.partition), q.mode, true}; });
+  sort_out(record.quorum_losses, horizon, [](const world::QuorumLoss& q) { return Down{q.start, q.end, q.partition.value, q.mode, true}; });
   for (std::size_t c = 0; c < clusters_.size(); ++c) {
     join(downs_[c], clusters_[c].quorum_loss);
     subtract_quorum_losses(c);
   }
   for (const world::Lockout& full : record.full_disks) subtract_full_disks(full);
+  return clusters_;
+}
 
-  sort_out(record.failovers, [&](const world::Failover& f) {
-    return Down{f.start, std::min(f.start + f.duration, horizon), number(f.partition), f.mode, false};
-  });
-  for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].failover);
-
-  // One disk that is lost, or one restart of a broker, may cost several partitions: as leaders are elected, one after the other.
-  for (auto& downs : downs_) downs.clear();
-  for (const world::DataLoss& loss : record.data_losses)
-    downs_[layout_.cluster_of(number(loss.partition))].push_back({loss.at, loss.at + repairs_.recovery(), number(loss.partition), loss.mode, false});
-  for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].data_loss);
-  for (std::size_t c = 0; c < clusters_.size(); ++c) reduce_topics(c, record);
-
-  // Client outages come by zone, so each zone is a run of the list.
+// Client outages come by zone, so each zone is a run of the list.
+void Reducer::reduce_clients(const world::Record& record) {
   for (ClusterEpisodes& cluster : clusters_) {
     for (auto& episodes : cluster.clients) episodes.clear();
   }
+  // Within a zone, both lists come by partition and then by time. So the search goes on from the previous outage.
+  const std::span<const world::Outage> outages(record.outages);
+  std::size_t begun = 0;
+  const auto to_down = [&](const world::ClientOutage& mine) {
+    const auto is_later = [&](const world::Outage& other) { return std::tie(mine.partition, mine.end) < std::tie(other.partition, other.start); };
+    while (begun > 0 && is_later(outages[begun - 1])) --begun;
+    while (begun < outages.size() && !is_later(outages[begun])) ++begun;
+    return of_clients(mine, outages.first(begun));
+  };
   const std::span<const world::ClientOutage> all(record.client_outages);
   std::span<const world::ClientOutage> before;
   const auto is_alike = [](const world::ClientOutage& a, const world::ClientOutage& b) {
@@ -391,12 +409,30 @@ std::span<const ClusterEpisodes> Reducer::reduce(const world::Record& record) {
     if (std::equal(own.begin(), own.end(), before.begin(), before.end(), is_alike)) {  // As in most years.
       for (ClusterEpisodes& cluster : clusters_) cluster.clients[zone] = cluster.clients[before.front().zone.index()];
     } else {
-      sort_out(own, [&](const world::ClientOutage& o) { return of_clients(o, record.outages); });
+      begun = 0;
+      sort_out(own, Instant{} + record.horizon, to_down);
       for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].clients[zone]);
     }
     before = own;
     begin = end;
   }
+}
+
+std::span<const ClusterEpisodes> Reducer::reduce(const world::Record& record) {
+  const Instant horizon = Instant{} + record.horizon;
+  reduce_downtime(record);
+  sort_out(record.failovers, horizon, [&](const world::Failover& f) {
+    return Down{f.start, std::min(f.start + f.duration, horizon), f.partition.value, f.mode, false};
+  });
+  for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].failover);
+
+  // One disk that is lost, or one restart of a broker, may cost several partitions: as leaders are elected, one after the other.
+  for (auto& downs : downs_) downs.clear();
+  for (const world::DataLoss& loss : record.data_losses)
+    downs_[layout_.cluster_of(loss.partition.value)].push_back({loss.at, loss.at + repairs_.recovery(), loss.partition.value, loss.mode, false});
+  for (std::size_t c = 0; c < clusters_.size(); ++c) join(downs_[c], clusters_[c].data_loss);
+  for (std::size_t c = 0; c < clusters_.size(); ++c) reduce_topics(c, record);
+  reduce_clients(record);
   return clusters_;
 }
 

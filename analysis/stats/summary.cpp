@@ -128,8 +128,10 @@ Summary::Summary(const world::Options& options, const std::vector<double>& level
   }
 }
 
-void Summary::add(const world::Record& record) {
-  const std::span<const ClusterEpisodes> episodes = reducer_.reduce(record);
+void Summary::add(const world::Record& record) { add(record, reducer_.reduce(record)); }
+
+void Summary::add(const world::Record& record, std::span<const ClusterEpisodes> episodes) {
+  SIM_CHECK(episodes.size() == clusters_.size(), "a record is reduced for the same world");
   for (std::size_t c = 0; c < clusters_.size(); ++c) add(clusters_[c], episodes[c], reducer_.layout().clusters[c].partitions);
   for (std::size_t c = 0; c < clusters_.size(); ++c) {
     add_requests(c, record);

@@ -53,23 +53,24 @@ std::vector<analysis::Expectation> judge_again(const std::vector<Expectation>& e
   return judge(expected, metrics);
 }
 
-// replicate() passes on only records. This class keeps the episodes of each until the record is merged.
+// replicate() passes on only records. This class keeps the rest of each replication until the record is merged.
 class WaitingEpisodes {
  public:
   world::Record keep(std::uint64_t replication, analysis::SampledReplication sampled) {
+    world::Record record = std::exchange(sampled.record, {});
     const std::lock_guard lock(mutex_);
-    waiting_.emplace(replication, std::move(sampled.sums));
-    return std::move(sampled.record);
+    waiting_.emplace(replication, std::move(sampled));
+    return record;
   }
-  analysis::EpisodeSums take(std::uint64_t replication) {
+  analysis::SampledReplication take(std::uint64_t replication) {
     const std::lock_guard lock(mutex_);
     const auto found = waiting_.extract(replication);
-    return found.empty() ? analysis::EpisodeSums{} : std::move(found.mapped());
+    return found.empty() ? analysis::SampledReplication{} : std::move(found.mapped());
   }
 
  private:
   std::mutex mutex_;
-  std::map<std::uint64_t, analysis::EpisodeSums> waiting_;
+  std::map<std::uint64_t, analysis::SampledReplication> waiting_;
 };
 
 std::shared_ptr<const Simulator> simulator_of(const Question& question, const Work& work) {
@@ -107,7 +108,8 @@ Answer answer(const Question& question) {
   const auto simulator = question.simulate ? nullptr : simulator_of(question, work);
   const Simulate simulate = simulation_of(question, simulator, waiting);
   const Merge merge = [&](std::uint64_t replication, const world::Record& record) {
-    tally.add(record, waiting->take(replication));
+    const analysis::SampledReplication rest = waiting->take(replication);
+    tally.add(record, rest.sums, rest.outages);
     if (simulator) earlier.offer(replication + 1, tally, *simulator);
     if (question.also) question.also(replication, record);
   };

@@ -103,8 +103,14 @@ void Tally::add(const world::Record& record) {
   load_.add(record);
 }
 
-void Tally::add(const world::Record& record, const analysis::EpisodeSums& episodes) {
-  add(record);
+void Tally::add(const world::Record& record, const analysis::EpisodeSums& episodes) { add(record, episodes, {}); }
+
+void Tally::add(const world::Record& record, const analysis::EpisodeSums& episodes, std::span<const analysis::ClusterEpisodes> outages) {
+  if (outages.empty())
+    summary_.add(record);
+  else
+    summary_.add(record, outages);
+  load_.add(record);
   episodes_.merge(episodes);
 }
 

@@ -131,7 +131,7 @@ std::string Points::work_on(const Unit& unit) const {
   Tally tally(point->scenario, point->world, point->levels);
   for (std::uint64_t replication = unit.first; replication < unit.first + unit.count; ++replication) {
     const analysis::SampledReplication sampled = point->simulator()(replication);
-    tally.add(sampled.record, sampled.sums);
+    tally.add(sampled.record, sampled.sums, sampled.outages);
   }
   {
     const std::lock_guard lock(seen_->mutex);

@@ -170,7 +170,7 @@ SampledReplication EpisodeSampler::simulate(std::uint64_t seed, std::uint64_t re
   for (const auto& [key, value] : sampled.plain.measured) sums.plain[key].add(value);
   for (const SampledYear::Forced& episode : sampled.episodes)
     sums.strata[strata_[episode.stratum].id].at(replication % EpisodeSums::series).add(episode.part.measured, episode.weight);
-  return {std::move(sampled.record), std::move(sums)};
+  return {std::move(sampled.record), std::move(sums), std::move(sampled.outages)};
 }
 
 }  // namespace nines::analysis

@@ -130,7 +130,9 @@ SampledYear sample_year(const std::shared_ptr<const world::Plan>& plan, const St
   }
   sampled.record = trunk.finish(Instant{} + options.horizon);
   const Owners owners(options, strata, trunk);
-  sampled.plain.measured = Measuring(reducer, sampled.record, [&](Instant start) { return owners.at(start) == nullptr; }).take();
+  Measuring measuring(reducer, sampled.record, [&](Instant start) { return owners.at(start) == nullptr; });
+  sampled.plain.measured = measuring.take();
+  sampled.outages.assign(measuring.outages().begin(), measuring.outages().end());
   sampled.plain.effort = effort_of(trunk, 0, reducer.layout());
   return sampled;
 }

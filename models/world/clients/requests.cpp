@@ -44,6 +44,7 @@ class Ways {
           traits(change.effect).takes_brokers())
         apply(change);
     pass_until(horizon);
+    if (rules_.way == clients::Way::leader) list_silences_of_brokers();
     for (const Silent& silent : silences_)
       if (silent.share > 0)
         add({Kind::waiting, silent.start, silent.share, silent.mode, silent.disruption()});
@@ -301,14 +302,22 @@ class Ways {
         outage.end - outage.start);
   }
 
+  void list_silences_of_brokers() {
+    silences_of_.resize(brokers_.size());
+    for (std::size_t b = 0; b < brokers_.size(); ++b)
+      for (std::size_t s = brokers_[b].silence; s != none; s = silences_[s].earlier)
+        silences_of_[b].push_back(s);
+  }
+
   // Clients that talk to leaders learn of the new one only when they leave the old one.
   void add_stale_leader(const Outage& outage, std::span<const Leadership> leaders) {
     const auto next = std::ranges::upper_bound(leaders, outage.start, {}, &Leadership::from);
     if (next == leaders.begin()) return;
-    std::size_t s = brokers_[(next - 1)->leader.index()].silence;
-    while (s != none && silences_[s].start > outage.start) s = silences_[s].earlier;
-    if (s == none || silences_[s].end <= outage.start) return add_stranded_leader(outage);
-    const Silent& silent = silences_[s];
+    const std::vector<std::size_t>& own = silences_of_[(next - 1)->leader.index()];
+    const auto is_later = [&](std::size_t s) { return silences_[s].start > outage.start; };
+    const auto last = std::ranges::partition_point(own, is_later);
+    if (last == own.end() || silences_[*last].end <= outage.start) return add_stranded_leader(outage);
+    const Silent& silent = silences_[*last];
     Disruption disruption{Disruption::Kind::leader_silent, silent.disruption().length};
     // A machine that returns has lost the open requests. A client that keeps them sends no later ones first.
     const bool keeps_requests = clients::grace(rules_, disruption.kind) > 0ns;
@@ -374,6 +383,7 @@ class Ways {
   std::vector<failure::Element> cuts_;
   std::vector<CutLink> cut_links_;  // By start, also those that have ended.
   std::vector<Silent> silences_;
+  std::vector<std::vector<std::size_t>> silences_of_;  // By broker, the latest first.
   std::vector<std::size_t> recent_;  // The silences that may still have clients.
   std::vector<Obstacle> obstacles_;
   std::map<std::uint32_t, std::vector<Affected>> unreached_;  // By partition.

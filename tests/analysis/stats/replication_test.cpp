@@ -1,9 +1,13 @@
 #include "analysis/stats/replication.hpp"
 
+#include <algorithm>
+#include <random>
+
 #include <gtest/gtest.h>
 
 #include "sim/base/check.hpp"
 #include "tests/analysis/worlds.hpp"
+#include "tests/support/seeds.hpp"
 
 namespace nines::analysis {
 namespace replication_test {
@@ -211,6 +215,29 @@ TEST(Replication, ARecordThatCannotBeTrueIsABrokenInvariant) {
   EXPECT_THROW(reducer.reduce(with({outage(1, 10s, 20s), outage(0, 10s, 20s)})), BrokenInvariant);
   EXPECT_THROW(reducer.reduce(with({outage(7, 10s, 20s)})), BrokenInvariant);
   EXPECT_THROW(reducer.reduce(with({outage(0, 10s, 90s), outage(0, 20s, 80s), outage(1, 30s, 70s)})), BrokenInvariant);
+}
+
+// The reducer merges the partitions' lists. The reference marks each second.
+TEST(Replication, TheDowntimeOfDrawnOutagesIsTheirUnion) {
+  constexpr std::size_t length_s = 3000;
+  for (std::uint32_t partitions = 1; partitions <= 13; ++partitions) {
+    std::mt19937_64 random(testing_worlds::test_seed() + partitions);
+    std::vector<world::Outage> outages;
+    std::vector<bool> is_down(length_s);
+    for (std::uint32_t p = 0; p < partitions; ++p)
+      for (std::size_t start = random() % 400; start + 20 < length_s; start += 20 + random() % 400) {
+        const std::size_t end = start + 1 + random() % 19;
+        outages.push_back(outage(p, std::chrono::seconds(start), std::chrono::seconds(end)));
+        for (std::size_t second = start; second < end; ++second) is_down[second] = true;
+      }
+    const world::Record record = with(std::move(outages));
+    Reducer reducer(three_zones(partitions));
+    for (const auto reduce : {&Reducer::reduce_downtime, &Reducer::reduce}) {
+      Duration down{0};
+      for (const Episode& episode : (reducer.*reduce)(record)[0].down) down += episode.length;
+      EXPECT_EQ(down, std::chrono::seconds(std::ranges::count(is_down, true))) << partitions;
+    }
+  }
 }
 
 }  // namespace replication_test
