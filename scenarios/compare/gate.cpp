@@ -184,6 +184,24 @@ void excuse_price_of_copies(const GateRules& rules, Checks& checks) {
 
 bool judges_topics(const GateRules& rules) { return std::ranges::count(checks_of(rules), std::string(check_named::survival)) > 0; }
 
+// The rules have judged these values. Figures on controllers alone do not show whether the topics fit on their disks.
+void add_places_of_topics(const Side& side, std::vector<Place>& judged) {
+  if (side.scenario->clusters.front().controllers == 0) return;
+  for (const Topic& topic : declared_topics(side, 0)) judged.insert(judged.end(), topic.places.begin(), topic.places.end());
+}
+
+// If all topics of the files agree on a value, the import makes it a setting of the cluster. So its path does not always tell.
+bool is_setting_of_topic(const std::string& path, const Side& base, const Side& head) {
+  const auto is_declared_in = [&](const Side& side) {
+    std::vector<Place> places;
+    add_places_of_topics(side, places);
+    const Place own = side.scenario->place_of(path);
+    const auto is_own = [&](const Place& one) { return one.file == own.file && one.line == own.line && one.column == own.column; };
+    return imported_basis(side) != nullptr && own.line > 0 && std::ranges::any_of(places, is_own);
+  };
+  return path.find(".topics.") != std::string::npos || is_declared_in(base) || is_declared_in(head);
+}
+
 // The changes of one comparison, while they are sorted into those that are judged and the others.
 struct ChangeAccount : ReadValues {
   std::vector<Unjudged> unjudged;
@@ -236,7 +254,7 @@ class ChangeSet {
       const bool moves_bill = effect && effect->contains(Affected::cost), is_idle = effect && effect->size() == (moves_bill ? 1 : 0);
       const bool is_about_money = settings_[i].path.starts_with("costs.") || settings_[i].path.starts_with("catalogs.prices");
       const bool is_step = std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.setting == settings_[i].path; });
-      const bool is_of_topic = settings_[i].path.find(".topics.") != std::string::npos && judges_topics(rules);
+      const bool is_of_topic = judges_topics(rules) && is_setting_of_topic(settings_[i].path, base_, head_);
       const bool is_judged = !(is_idle || is_all_same) || (moves_bill && is_about_money) || is_step || is_of_topic || !head_.is_evaluated;
       (is_judged ? account.judged : account.idle).add(settings_[i], *base_.scenario, *head_.scenario);
       if (is_judged) {
@@ -282,12 +300,6 @@ class ChangeSet {
   std::vector<ChangedSetting> settings_;
   std::vector<Effect> effects_;
 };
-
-// The rules have judged these values. Figures on controllers alone do not show whether the topics fit on their disks.
-void add_places_of_topics(const Side& side, std::vector<Place>& judged) {
-  if (side.scenario->clusters.front().controllers == 0) return;
-  for (const Topic& topic : declared_topics(side, 0)) judged.insert(judged.end(), topic.places.begin(), topic.places.end());
-}
 
 // Puts a check of each harmful change in front of `checks`.
 void add_file_changes(const Side& base, const Side& head, const GateRules& rules, ChangeAccount& account, Checks& checks, Gated& gated) {
