@@ -40,7 +40,9 @@ tl::unexpected<Refusal> refuse(const LoadFailure& failure, std::vector<SourceFil
   const bool is_unreadable = failure.kind == LoadFailure::Kind::unreadable;
   if (is_unreadable && failure.texts.empty()) return refuse_because(Exit::input_or_output, failure.errors.front().what);
   texts.insert(texts.end(), failure.texts.begin(), failure.texts.end());
-  return refuse(is_unreadable ? Exit::input_or_output : Exit::scenario_invalid, failure.errors, texts);
+  auto refusal = refuse(is_unreadable ? Exit::input_or_output : Exit::scenario_invalid, failure.errors, texts);
+  refusal.value().outlined = outlined_inputs(failure);
+  return refusal;
 }
 
 // A scenario may also be one of several documents, or lie inside a resource of Kubernetes.
@@ -153,6 +155,12 @@ std::string render(const Errors& errors, const std::vector<SourceFile>& texts, s
     out += render({error}, is_quoted ? std::string_view(found->text) : std::string_view{}, severity);
   }
   return out;
+}
+
+std::optional<Inputs> outlined_inputs(const LoadFailure& failure) {
+  if (!failure.outline) return std::nullopt;
+  const SourceFile& scenario = failure.texts.back();
+  return Inputs{.scenario = scenario, .folder = std::filesystem::path(scenario.name).parent_path().string(), .basis = failure.outline, .means_data = true};
 }
 
 void log_warnings(const Scenario& scenario, const Basis* basis, const std::vector<SourceFile>& texts) {
@@ -368,6 +376,10 @@ tl::expected<Loaded, Exit> load(const Arguments& arguments, Wanted wanted, std::
   if (loaded && arguments.command == Command::incident && !arguments.has_typed("fault"))
     if (const Errors errors = errors_of_incidents(*loaded, arguments.incident.name); !errors.empty())
       loaded = refuse(Exit::scenario_invalid, render(errors, loaded->texts));
+  return logged(arguments, std::move(loaded));
+}
+
+tl::expected<Loaded, Exit> logged(const Arguments& arguments, tl::expected<Loaded, Refusal> loaded) {
   if (!loaded) {
     log_plain(arguments.as_typed(loaded.error().text));
     return tl::unexpected<Exit>(loaded.error().exit);

@@ -43,7 +43,11 @@ struct Refusal {
   Exit exit = Exit::scenario_invalid;
   std::string text;
   Errors errors{};  // The same as values. Only load() sets them.
+  std::optional<Inputs> outlined{};  // See outlined_inputs().
 };
+
+// The scenario and its outline, if only limits of the model have kept it from loading.
+std::optional<Inputs> outlined_inputs(const LoadFailure& failure);
 
 // Prints errors in several files, each with its line if that is in a file of nines or in a table. Other files may hold secrets.
 std::string render(const Errors& errors, const std::vector<SourceFile>& texts, std::string_view severity = "error");
@@ -84,6 +88,9 @@ tl::expected<LoadedSweep, Refusal> read_sweep(std::vector<SourceFile> texts, std
 
 // Reads the recorded arrival times of an incident. Their path is relative to the file of the scenario.
 tl::expected<void, Refusal> load_arrivals(const Arguments& arguments, Loaded& loaded, Incident& incident);
+
+// Logs the errors or the warnings of what load() has returned.
+tl::expected<Loaded, Exit> logged(const Arguments& arguments, tl::expected<Loaded, Refusal> loaded);
 
 // Loads the scenario of a command and logs its warnings. If there are errors, they are logged and the exit code is returned.
 tl::expected<Loaded, Exit> load(const Arguments& arguments, Wanted wanted = Wanted::scenario, std::span<const std::string> others = {});

@@ -16,6 +16,9 @@ struct Contender {
   bool is_stored = false;        // `side` holds the figures of a result file, so nothing is evaluated.
   Side side;
   analysis::Provenance provenance{};
+  std::optional<Inputs> outlined{};  // Set instead of `source` if the model cannot express its files. See Basis::limits.
+
+  const Inputs& inputs() const { return source ? source->inputs() : outlined.value(); }  // It needs one of the two.
 };
 
 struct Contest {

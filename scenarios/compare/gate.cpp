@@ -371,7 +371,7 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
     }
     const bool has_files = have_files(*base.source, *head.source);
     // The files themselves show all changes, except those of patches and templates.
-    for (const UnreadChange& one : unread_changes(*base.source, *head.source))
+    for (const UnreadChange& one : unread_changes(base.source->inputs(), head.source->inputs()))
       if (!has_files || (one.may_matter && !one.rendering.empty())) all.push_back(changes.not_judged(one));
     if (has_files) add_file_changes(base, head, rules, account, checks, gated);
   }

@@ -36,6 +36,13 @@ std::string uncertain_said(const Gated& gated) {
   return fmt::format("harm is not ruled out ({}{})", analysis::plain(gated.uncertain.front()), more);
 }
 
+// It follows another sentence. The gates of a fleet have suites.
+std::string missing_figures_said(const Gated& gated) {
+  if (gated.without_figures == 0) return {};
+  if (gated.gates.front().suite.empty()) return " No figures were computed.";
+  return fmt::format(" No figures were computed for {}.", analysis::number_of(gated.without_figures, "cluster", "clusters"));
+}
+
 std::string claim_of_pass(const Gated& gated) {
   const std::string checks = analysis::number_of(gates_with(Verdict::passed, gated).size(), "check", "checks");
   std::vector<std::string> doubts;
@@ -46,6 +53,7 @@ std::string claim_of_pass(const Gated& gated) {
     doubts.push_back(analysis::number_of(gated.unjudged.size(), "minor change was", "minor changes were") + " not judged");
   if (!doubts.empty()) return fmt::format("Passed: {}, but {}.", checks, fmt::join(doubts, ", and "));
   const char* claim = gated.policy ? "the installation is no less safe" : "no metric is significantly worse than allowed";
+  if (gated.without_figures > 0) claim = "the gate found no harm";
   if (gated.confirmed > 0) claim = "apart from what you confirmed, nothing is worse";
   const std::size_t others = gated.unjudged.size();
   if (others == 0) return fmt::format("Passed: {} ({}).", claim, checks);
@@ -97,12 +105,13 @@ const char* verdict_key(Verdict verdict) { return verdict == Verdict::passed ? "
 std::string verdict_sentence(const Gated& gated) {
   const Verdict verdict = analysis::worst(gated.gates);
   const std::vector<const Gate*> gates = gates_with(verdict, gated);
-  if (verdict == Verdict::passed) return passed_sentence(gated);
+  if (verdict == Verdict::passed) return passed_sentence(gated) + missing_figures_said(gated);
   const Gate& first = *gates.front();
   const std::string others = gates.size() > 1 ? fmt::format(" {} {}.", analysis::number_of(gates.size() - 1, "more check", "more checks"),
                                                             verdict == Verdict::failed ? "failed" : "cannot be decided")
                                               : "";
-  return analysis::plain(verdict == Verdict::failed ? "Failed: " + first.summary : "Undecided: it is not known whether " + first.text) + '.' + others;
+  return analysis::plain(verdict == Verdict::failed ? "Failed: " + first.summary : "Undecided: it is not known whether " + first.text) + '.' +
+         others + missing_figures_said(gated);
 }
 
 analysis::Sheet unjudged_sheet(const Gated& gated) {
@@ -129,8 +138,8 @@ std::vector<std::string> notes_of(const Gated& gated) {
 std::string verdict_count(const Gated& gated) {
   const Verdict verdict = analysis::worst(gated.gates);
   const auto counted = static_cast<std::size_t>(std::count_if(gated.gates.begin(), gated.gates.end(), [](const Gate& gate) { return gate.counts; }));
-  return fmt::format("{}: {} of {}{}.", analysis::capitalized(verdict_key(verdict)), gates_with(verdict, gated).size(),
-                     analysis::number_of(counted, "check", "checks"), gated.may_matter > 0 ? "; " + left_out_said(gated) : "");
+  return fmt::format("{}: {} of {}{}.{}", analysis::capitalized(verdict_key(verdict)), gates_with(verdict, gated).size(),
+                     analysis::number_of(counted, "check", "checks"), gated.may_matter > 0 ? "; " + left_out_said(gated) : "", missing_figures_said(gated));
 }
 
 void put_verdict(const Gated& gated, const Side& base, const Side& head, analysis::Book& book) {

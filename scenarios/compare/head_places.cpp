@@ -63,11 +63,11 @@ const SourceFile* same_file(const SourceFile& file, const Inputs& base, const In
 }  // namespace
 
 Place HeadPlaces::of(const Place& in_base) {
-  const SourceFile* old = in_base.line > 0 ? file_called(base_.inputs(), in_base.file) : nullptr;
+  const SourceFile* old = in_base.line > 0 ? file_called(base_, in_base.file) : nullptr;
   if (old == nullptr) return {};
-  if (const SourceFile* now = same_file(*old, base_.inputs(), head_.inputs()))
+  if (const SourceFile* now = same_file(*old, base_, head_))
     return follow_in_both(documents_of(*old), documents_of(*now), in_base, {now->name, 0, 0});
-  for (const Node& scenario : documents_of(head_.inputs().scenario).items)
+  for (const Node& scenario : documents_of(head_.scenario).items)
     if (const Node* from = scenario.find("from")) return from->place;
   return {};
 }

@@ -11,7 +11,9 @@ namespace nines::scenarios {
 
 class HeadPlaces {
  public:
-  HeadPlaces(const Source& base, const Source& head) : base_(base), head_(head) {}  // Both must outlive it.
+  // Both must outlive it.
+  HeadPlaces(const Inputs& base, const Inputs& head) : base_(base), head_(head) {}
+  HeadPlaces(const Source& base, const Source& head) : HeadPlaces(base.inputs(), head.inputs()) {}
 
   // The place of the same key in HEAD, or of its nearest parent that HEAD still has. For a file that HEAD no longer reads, it is the place of `from`.
   // The line is 0 if there is no such place, or if a result file lacks the texts.
@@ -20,7 +22,7 @@ class HeadPlaces {
  private:
   const Node& documents_of(const SourceFile& file);
 
-  const Source &base_, &head_;
+  const Inputs &base_, &head_;
   std::map<const SourceFile*, Node> parsed_;
 };
 

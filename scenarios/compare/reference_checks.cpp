@@ -12,13 +12,19 @@
 namespace nines::scenarios {
 namespace {
 
+constexpr auto is_override = [](const auto& one) { return one.may_matter && !one.rendering.empty(); };
+
+std::optional<UnreadChange> changed_override(const Inputs& base, const Inputs& head) {
+  for (const UnreadChange& change : unread_changes(base, head))
+    if (is_override(change)) return change;
+  return std::nullopt;
+}
+
 // An override that stays the same still counts if the scenario changes: it may undo that change, or conflict with it.
 std::optional<UnreadChange> override_that_counts(const Side& base, const Side& head) {
   const Basis* basis = imported_basis(head);
   if (basis == nullptr || imported_basis(base) == nullptr || base.scenario == nullptr || head.scenario == nullptr) return std::nullopt;
-  const auto is_override = [](const auto& one) { return one.may_matter && !one.rendering.empty(); };
-  for (const UnreadChange& change : unread_changes(*base.source, *head.source))
-    if (is_override(change)) return change;
+  if (auto changed = changed_override(base.source->inputs(), head.source->inputs())) return changed;
   const auto same = std::ranges::find_if(basis->settings, is_override);
   if (same == basis->settings.end() || changed_settings(*base.scenario, *head.scenario).empty()) return std::nullopt;
   return UnreadChange{.name = same->name, .text = {}, .place = same->place, .rendering = same->rendering};
@@ -36,20 +42,18 @@ Check check_of_override(const UnreadChange& step, const GateRules& rules) {
   return check;
 }
 
-}  // namespace
-
-Checks reference_checks(const Side& base, const Side& head, const GateRules& rules) {
-  const auto lacks = [](const Side& side, const Error& file) {
-    const Basis* basis = imported_basis(side);
+// A basis is null if its side has no files.
+Checks checks_of_missing_files(const Basis* base, const Basis* head, const GateRules& rules) {
+  const auto lacks = [](const Basis* basis, const Error& file) {
     return basis != nullptr && std::any_of(basis->missing.begin(), basis->missing.end(), [&](const Error& one) { return one.what == file.what; });
   };
   Checks checks;
-  for (const Side* side : {&head, &base}) {
-    const Basis* basis = imported_basis(*side);
+  for (const bool is_head : {true, false}) {
+    const Basis* basis = is_head ? head : base;
     if (basis == nullptr) continue;
     for (const Error& missing : basis->missing) {
       const bool before = lacks(base, missing), after = lacks(head, missing);
-      if (side == &base && after) continue;
+      if (!is_head && after) continue;
       Check& check = checks.emplace_back(passed_check("the change is safe, since a file that it refers to cannot be read", missing.what,
                                                       {"Referenced file", before ? "not read" : "-", after ? "not read" : "-", "confirmed"},
                                                       Check::Finding::incomparable));
@@ -61,7 +65,20 @@ Checks reference_checks(const Side& base, const Side& head, const GateRules& rul
       check.gate.because += ". If it has no setting of the cluster, add --confirm unread-files";
     }
   }
+  return checks;
+}
+
+}  // namespace
+
+Checks reference_checks(const Side& base, const Side& head, const GateRules& rules) {
+  Checks checks = checks_of_missing_files(imported_basis(base), imported_basis(head), rules);
   if (const auto step = override_that_counts(base, head)) checks.push_back(check_of_override(*step, rules));
+  return checks;
+}
+
+Checks reference_checks(const Inputs& base, const Inputs& head, const GateRules& rules) {
+  Checks checks = checks_of_missing_files(base.basis.get(), head.basis.get(), rules);
+  if (const auto step = changed_override(base, head)) checks.push_back(check_of_override(*step, rules));
   return checks;
 }
 

@@ -14,6 +14,7 @@ inline constexpr const char* confirmations =
 inline constexpr const char* change_prefix = "change:";  // It also takes the names of single changes; see unjudged.hpp.
 
 struct Basis;
+struct Inputs;
 const Basis* imported_basis(const Side& side);  // Null unless its scenario comes from the files of a deployment.
 
 bool is_confirmed(const GateRules& rules, const std::string& word);
@@ -31,5 +32,6 @@ Checks budget_checks(const Side& base, const Side& head);
 // One check for each file that a side refers to and that cannot be read. It is undecided unless `rules` confirm it. Its finding is
 // `uncertain` if the other side does not lack the file. A further check is undecided if a patch or a template may alter the change.
 Checks reference_checks(const Side& base, const Side& head, const GateRules& rules);
+Checks reference_checks(const Inputs& base, const Inputs& head, const GateRules& rules);  // The same for outlines.
 
 }  // namespace nines::scenarios

@@ -88,8 +88,8 @@ std::vector<UnreadChange> changed_files(const Basis& before, const Basis& after)
 
 }  // namespace
 
-std::vector<UnreadChange> unread_changes(const Source& base, const Source& head) {
-  const Basis *before = base.inputs().basis.get(), *after = head.inputs().basis.get();
+std::vector<UnreadChange> unread_changes(const Inputs& base, const Inputs& head) {
+  const Basis *before = base.basis.get(), *after = head.basis.get();
   if (before == nullptr || after == nullptr) return {};
   if (!before->has_values || !after->has_values) return changed_files(*before, *after);
   std::vector<UnreadChange> changed;

@@ -19,7 +19,7 @@ struct UnreadChange {
 };
 
 // Both lists are empty unless both sides have `from:`.
-std::vector<UnreadChange> unread_changes(const Source& base, const Source& head);
+std::vector<UnreadChange> unread_changes(const Inputs& base, const Inputs& head);
 std::vector<ChangedSetting> overridden_changes(const Source& base, const Source& head);  // They have the paths of the scenario.
 
 // The places of the cluster's values that the files of both sides state alike, perhaps under different keys.

@@ -157,7 +157,7 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
   std::erase_if(others, is_next_to_others);
   if (!std::all_of(members.begin(), members.end(), is_next_to_others)) std::erase_if(members, is_next_to_others);
   if (members.empty() && !others.empty() && !others.front()->product().members.without_voters.empty())
-    return fail(others.front()->replicas.place, std::string(others.front()->product().members.without_voters));
+    return fail_at_limit(others.front()->replicas.place, std::string(others.front()->product().members.without_voters));
   if (members.empty()) return members;
   const KnownProduct& product = (*std::ranges::min_element(members, {}, [](const SeenProgram* one) { return one->product().rank; }))->product();
   std::set<std::string_view> named{product.title};
@@ -165,7 +165,7 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
     const std::string_view title = program->product().title;
     if (!named.insert(title).second) continue;
     if (product.rank != ProductRank::main)
-      return fail(program->replicas.place, fmt::format("the files describe {} and {}; give only those of one cluster", product.title, title));
+      return fail_at_limit(program->replicas.place, fmt::format("the files describe {} and {}; give only those of one cluster", product.title, title));
     if (program->label("tier") != "control-plane")
       warnings.push_back(
           {program->replicas.place, fmt::format("{} ({}) is left out: the scenario describes {}", title, shown_name(program->name), product.title)});
@@ -182,8 +182,11 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
 
 Errors why_no_brokers(const std::vector<SeenProgram>& programs) {
   for (const SeenProgram& program : programs)
-    if (program.runs.product != nullptr && program.product().members.refusal != nullptr && program.replicas.value > 0)
-      return {program.product().members.refusal(program)};
+    if (program.runs.product != nullptr && program.product().members.refusal != nullptr && program.replicas.value > 0) {
+      Error refusal = program.product().members.refusal(program);
+      refusal.is_limit = true;
+      return {refusal};
+    }
   return {};
 }
 

@@ -22,6 +22,7 @@
 #include "scenarios/import/kubernetes/eksctl.hpp"
 #include "scenarios/import/kubernetes/kubectl.hpp"
 #include "scenarios/import/kubernetes/manifests.hpp"
+#include "scenarios/import/outline.hpp"
 #include "scenarios/import/seen_components.hpp"
 #include "scenarios/import/stores/stores.hpp"
 #include "scenarios/import/without_kubernetes.hpp"
@@ -372,6 +373,55 @@ std::string names_of_files(const std::vector<SourceFile>& files) {
   return files.size() > 8 ? names + " ..." : names;
 }
 
+Result<Deployment> outline_of_sorted(SortedFiles& sorted, const Catalogs& catalogs, const ReadNeighbour& read_neighbour) {
+  auto outline = sorted.values.empty() ? Deployment() : outline_of_values(sorted.values, *sorted.followed, catalogs);
+  if (!outline) return outline;
+  const auto lists = sorted_resources(sorted.resources);
+  if (!lists) return fail(lists.error());
+  auto programs = sorted.compose.empty() ? programs_of(*lists, sorted.made) : read_services(sorted.compose, read_neighbour, sorted.made, *outline);
+  if (!programs && !programs.error().front().is_limit) return fail(programs.error());
+  open_files_of_zookeeper(sorted.compose, read_neighbour);
+  return add_outline_of_programs(programs.value_or(std::vector<SeenProgram>()), sorted.resources, *outline).map([&] { return std::move(*outline); });
+}
+
+// Follows the references of the files, sorts them by their form, and calls `read_all`.
+Result<Deployment> read_by_form(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs,
+                                const std::function<Result<Deployment>(SortedFiles&)>& read_all) {
+  std::vector<FileOfForm> all;
+  all.reserve(files.size());
+  AliasBudget aliases;
+  for (const SourceFile& file : files) {
+    all.push_back(with_form(file, catalogs, aliases));
+    if (aliases.is_exceeded()) return fail(all.back().documents.error());
+  }
+  const auto may_refer = [&](const SourceFile& file) {
+    const Form form = all[static_cast<std::size_t>(&file - files.data())].form;
+    return form == Form::helm_values || form == Form::kustomization;
+  };
+  auto followed = follow_references(files, may_refer, settings.access, catalogs);
+  if (!followed) return fail(std::move(followed.error()));
+  const auto gave_values = [&](const Node& resource) { return followed->is_used(resource); };
+  const bool has_values = std::any_of(files.begin(), files.end(), may_refer);
+  SortedFiles sorted;
+  sorted.followed = &*followed;
+  std::vector<SourceFile> names;
+  Errors errors;
+  for (FileOfForm& read : all) {
+    FollowedFile& one = followed->given.at(read.file);
+    if (one.is_left_out || (read.form == Form::manifests && std::all_of(read.documents->begin(), read.documents->end(), gave_values))) continue;
+    names.push_back({read.file->name, {}});
+    std::move(one.resources.begin(), one.resources.end(), std::back_inserter(sorted.resources));
+    if (one.is_followed && !one.values) continue;
+    if (read.form == Form::unknown && has_values) read.form = Form::helm_values;  // Their reader says what is wrong with it.
+    if (auto added = add_file(std::move(read), catalogs, sorted); !added) errors.insert(errors.end(), added.error().begin(), added.error().end());
+  }
+  if (!errors.empty()) return fail(std::move(errors));
+  std::erase_if(sorted.resources, gave_values);
+  auto deployment = followed->noted_in(read_all(sorted));
+  if (deployment && sorted.values.size() < names.size()) deployment->origin = "Imported by 'nines import" + names_of_files(names) + "'.";
+  return deployment;
+}
+
 }  // namespace
 
 bool is_file_of_nines(std::string_view text) {
@@ -436,39 +486,12 @@ std::optional<SourceFile> neighbour_on_disk(const std::string& file, const std::
 }
 
 Result<Deployment> read_deployment(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs, const ReadNeighbour& read_neighbour) {
-  std::vector<FileOfForm> all;
-  all.reserve(files.size());
-  AliasBudget aliases;
-  for (const SourceFile& file : files) {
-    all.push_back(with_form(file, catalogs, aliases));
-    if (aliases.is_exceeded()) return fail(all.back().documents.error());
-  }
-  const auto may_refer = [&](const SourceFile& file) {
-    const Form form = all[static_cast<std::size_t>(&file - files.data())].form;
-    return form == Form::helm_values || form == Form::kustomization;
-  };
-  auto followed = follow_references(files, may_refer, settings.access, catalogs);
-  if (!followed) return fail(std::move(followed.error()));
-  const auto gave_values = [&](const Node& resource) { return followed->is_used(resource); };
-  const bool has_values = std::any_of(files.begin(), files.end(), may_refer);
-  SortedFiles sorted;
-  sorted.followed = &*followed;
-  std::vector<SourceFile> names;
-  Errors errors;
-  for (FileOfForm& read : all) {
-    FollowedFile& one = followed->given.at(read.file);
-    if (one.is_left_out || (read.form == Form::manifests && std::all_of(read.documents->begin(), read.documents->end(), gave_values))) continue;
-    names.push_back({read.file->name, {}});
-    std::move(one.resources.begin(), one.resources.end(), std::back_inserter(sorted.resources));
-    if (one.is_followed && !one.values) continue;
-    if (read.form == Form::unknown && has_values) read.form = Form::helm_values;  // Their reader says what is wrong with it.
-    if (auto added = add_file(std::move(read), catalogs, sorted); !added) errors.insert(errors.end(), added.error().begin(), added.error().end());
-  }
-  if (!errors.empty()) return fail(std::move(errors));
-  std::erase_if(sorted.resources, gave_values);
-  auto deployment = followed->noted_in(read_sorted(sorted, followed->texts(), settings, catalogs, read_neighbour));
-  if (deployment && sorted.values.size() < names.size()) deployment->origin = "Imported by 'nines import" + names_of_files(names) + "'.";
-  return deployment;
+  return read_by_form(files, settings, catalogs,
+                      [&](SortedFiles& sorted) { return read_sorted(sorted, sorted.followed->texts(), settings, catalogs, read_neighbour); });
+}
+
+Result<Deployment> read_outline(const std::vector<SourceFile>& files, const ImportSettings& settings, const Catalogs& catalogs, const ReadNeighbour& read_neighbour) {
+  return read_by_form(files, settings, catalogs, [&](SortedFiles& sorted) { return outline_of_sorted(sorted, catalogs, read_neighbour); });
 }
 
 Result<Deployment> with_kafka_data(ImportSettings settings, const std::function<Result<Deployment>(const ImportSettings&)>& read) {

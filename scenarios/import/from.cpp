@@ -129,7 +129,27 @@ std::string profile_asked_for(const SourceFile& scenario, const std::vector<Sett
   return profile;
 }
 
-// `files` also receives the files that they name.
+// The parts of a basis that an outline has too. `files` also receives those that the deployment refers to.
+void take_files(Deployment& deployment, std::vector<SourceFile>& files, Basis& basis) {
+  basis.missing = for_a_scenario(std::move(deployment.missing), files.front().name);
+  files.insert(files.end(), deployment.followed_files.begin(), deployment.followed_files.end());
+  basis.release = deployment.version.value;
+  basis.release_place = deployment.version.place;
+  basis.values = std::move(deployment.values);
+  basis.servers = deployment.servers;
+  basis.files = files;
+  for (const SourceFile& file : files) basis.digests.push_back(file_digest(file.text));
+}
+
+Basis basis_of_outline(Deployment outline, Errors limits, std::vector<SourceFile>& files, const Catalogs& catalogs) {
+  Basis basis;
+  basis.limits = for_a_scenario(std::move(limits), files.front().name);
+  basis.settings = file_settings(outline, {}, catalogs);
+  take_files(outline, files, basis);
+  return basis;
+}
+
+// `files` also receives the files that they name. At a limit of the model, the result is an outline.
 Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& from, const Inputs& inputs, const std::vector<Setting>& changes,
                            const Catalogs& catalogs, const ListFolder& list_folder) {
   auto settings = import_settings_of(from, catalogs);
@@ -148,6 +168,12 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
     files = named;
     return inputs.means_data ? read_with_data(named, with_names, catalogs, read_neighbour) : read_deployment(named, with_names, catalogs, read_neighbour);
   });
+  if (!deployment && deployment.error().front().is_limit) {
+    files = named;
+    auto outline = read_outline(named, *settings, catalogs, read_neighbour);
+    if (outline) return basis_of_outline(std::move(*outline), std::move(deployment.error()), files, catalogs);
+    deployment.error().insert(deployment.error().end(), outline.error().begin(), outline.error().end());
+  }
   if (deployment) deployment->is_load_given = gives_load(inputs.scenario, changes);
   auto imported = deployment ? imported_scenario(*deployment) : fail(deployment.error());
   if (!imported) return fail(for_a_scenario(std::move(imported.error()), files.front().name));
@@ -156,10 +182,6 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   basis.settings = file_settings(*deployment, imported->sources, catalogs);
   basis.text = std::move(imported->text);
   basis.warnings = for_a_scenario(std::move(deployment->warnings), files.front().name);
-  basis.missing = for_a_scenario(std::move(deployment->missing), files.front().name);
-  files.insert(files.end(), deployment->followed_files.begin(), deployment->followed_files.end());
-  basis.release = deployment->version.value;
-  basis.release_place = deployment->version.place;
   basis.chart_version = deployment->chart_version;
   basis.stores = deployment->stores;
   basis.stores_of_any_release = deployment->stores_of_any_release;
@@ -168,11 +190,8 @@ Result<Basis> import_basis(std::vector<SourceFile>& files, const FromDocument& f
   basis.cannot_grow = deployment->cannot_grow;
   basis.is_replication_assumed = deployment->replication.how.is_assumed();
   basis.has_own_nodes = deployment->has_own_nodes;
-  basis.values = std::move(deployment->values);
-  basis.servers = deployment->servers;
   basis.topics = std::move(deployment->topics);
-  basis.files = files;
-  for (const SourceFile& file : files) basis.digests.push_back(file_digest(file.text));
+  take_files(*deployment, files, basis);
   return basis;
 }
 
@@ -255,6 +274,11 @@ tl::expected<Inputs, LoadFailure> with_basis(Inputs inputs, const std::vector<Se
   const Inputs given = inputs;
   auto basis = import_basis(files, **from, inputs, settings, *catalogs_with(catalogs, inputs.catalogs), list_folder);
   if (!basis) return invalid(std::move(basis.error()));
+  if (!basis->limits.empty()) {
+    auto failure = invalid(basis->limits);
+    failure.value().outline = std::make_shared<const Basis>(std::move(*basis));
+    return failure;
+  }
   basis->options = options_of(**from, settings);
   inputs.basis = std::make_shared<const Basis>(std::move(*basis));
   const bool may_mean_controllers = is_written_by_user && inputs.means_data && !inputs.basis->topics.empty();

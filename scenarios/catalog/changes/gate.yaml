@@ -238,8 +238,8 @@ safeValues:
 preferences:
   - keys: ["/statefulset/*/podantiaffinity", "/kafka/*/podantiaffinity", "/kafkanodepool/*/podantiaffinity", "/rabbitmqcluster/*/podantiaffinity"]
 
-# Only clients and monitors use these ports of a container: Camunda, etcd, NATS, RabbitMQ and Redpanda's proxies.
-clientPorts: ["26500", "8080", "9600", "2379", "4222", "8222", "5672", "15672", "15692", "8081", "8082", "9644"]
+# Only clients and monitors use these ports of a container: Camunda, etcd, NATS, RabbitMQ, Redpanda's proxies and the search engines.
+clientPorts: ["26500", "8080", "9600", "2379", "4222", "8222", "5672", "15672", "15692", "8081", "8082", "9644", "9200"]
 
 # A request must stay within its limit.
 safeToRaise:

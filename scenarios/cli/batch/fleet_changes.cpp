@@ -9,6 +9,7 @@
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
+#include "scenarios/cli/load.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
@@ -145,21 +146,31 @@ bool FleetChanges::is_hidden(const std::string& path) const {
   return std::any_of(whole.begin(), whole.end(), hides) && std::ranges::none_of(operands_, shows_it);
 }
 
-std::vector<std::string> FleetChanges::earlier_cluster(const ClusterFiles& files) const {
+Source::Loaded FleetChanges::load_earlier(const ClusterFiles& files) const {
   const std::string& path = files.first();
   auto text = read_earlier(path, most_import_bytes);
-  if (!text) return {};
+  if (!text) return tl::unexpected(LoadFailure{LoadFailure::Kind::unreadable, text.error()});
   Inputs inputs{.scenario = {path, std::move(*text)}, .folder = std::filesystem::path(path).parent_path().string()};
-  if (form_of(inputs.scenario, embedded_catalogs()) == Form::kafka) return {};  // In a folder, only a scenario joins such files.
+  // In a folder, only a scenario joins such files.
+  if (form_of(inputs.scenario, embedded_catalogs()) == Form::kafka) return tl::unexpected(LoadFailure{});
   inputs.reader = [this](const std::string& file, std::size_t limit) { return read_earlier(file, limit); };
   const auto list = [this](const std::string& folder) { return git_ ? git_->list(folder) : access_to_disk().list(path_in_old_folder(folder)); };
-  const auto source =
-      with_basis(std::move(inputs), {}, embedded_catalogs(), list, files.others()).and_then([](Inputs whole) { return Source::of(std::move(whole)); });
-  return source ? files_of(*source) : std::vector<std::string>();
+  return with_basis(std::move(inputs), {}, embedded_catalogs(), list, files.others()).and_then([](Inputs whole) {
+    return Source::of(std::move(whole));
+  });
 }
 
-std::vector<std::string> files_of(const Source& source) {
-  const Inputs& inputs = source.inputs();
+std::vector<std::string> FleetChanges::earlier_cluster(const ClusterFiles& files) const {
+  const auto source = load_earlier(files);
+  return source ? files_of(source->inputs()) : std::vector<std::string>();
+}
+
+std::optional<Inputs> FleetChanges::earlier_outline(const ClusterFiles& files) const {
+  const auto source = load_earlier(files);
+  return source ? std::nullopt : outlined_inputs(source.error());
+}
+
+std::vector<std::string> files_of(const Inputs& inputs) {
   std::vector<std::string> files{inputs.scenario.name};
   if (inputs.trace) files.push_back(inputs.trace->name);
   for (const SourceFile& catalog : inputs.catalogs) files.push_back(std::filesystem::path(inputs.folder) / catalog.name);

@@ -33,8 +33,10 @@ class FleetChanges {
   bool is_hidden(const std::string& path) const;   // Whether the search for clusters leaves it out.
   // These files and all that they referred to, if they described a cluster. Otherwise it is empty.
   std::vector<std::string> earlier_cluster(const ClusterFiles& files) const;
+  std::optional<Inputs> earlier_outline(const ClusterFiles& files) const;  // See outlined_inputs().
 
  private:
+  Source::Loaded load_earlier(const ClusterFiles& files) const;
   Result<std::string> read_earlier(const std::string& path, std::size_t limit) const;
   Result<void> compare_folders();
 
@@ -45,6 +47,6 @@ class FleetChanges {
   mutable std::map<std::string, std::vector<std::string>> earlier_names_;  // Git's answers, by directory.
 };
 
-std::vector<std::string> files_of(const Source& source);  // The scenario, and all files that it refers to.
+std::vector<std::string> files_of(const Inputs& inputs);  // The scenario, and all files that it refers to.
 
 }  // namespace nines::scenarios

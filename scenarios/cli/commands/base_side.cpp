@@ -77,9 +77,8 @@ tl::unexpected<Refusal> refused_by_git(const Errors& errors) {
 }
 
 // For a scenario that is new: the setting that limits its `from` to the files that the revision has. Nothing if it has none of them.
-Result<std::optional<Setting>> earlier_from(const Source& head, EarlierFiles& files) {
-  const Inputs& inputs = head.inputs();
-  const auto from = read_from_document(inputs.scenario, head.settings());
+Result<std::optional<Setting>> earlier_from(const Inputs& inputs, const std::vector<Setting>& settings, EarlierFiles& files) {
+  const auto from = read_from_document(inputs.scenario, settings);
   if (!from || !*from) return std::nullopt;
   Node names{.kind = Node::Kind::list, .place = {}, .entries = {}};
   for (const Written<std::string>& named : (*from)->files) {
@@ -92,9 +91,9 @@ Result<std::optional<Setting>> earlier_from(const Source& head, EarlierFiles& fi
   return Setting{"from", names.written(), Place{"--base", 1, 1}};  // A place without a folder makes the paths relative to the current one.
 }
 
-std::vector<std::string> adopted_files(const Source& head, EarlierFiles& files) {
+std::vector<std::string> adopted_files(const Inputs& head, EarlierFiles& files) {
   std::vector<std::string> names;
-  if (const SharedBasis& basis = head.inputs().basis)
+  if (const SharedBasis& basis = head.basis)
     for (const SourceFile& file : basis->files)
       if (files.is_inside(file.name) && files.find(file.name).value_or(std::nullopt)) names.push_back(file.name);
   return names;
@@ -112,12 +111,13 @@ tl::expected<Source, Refusal> source_at(const std::string& revision, Inputs inpu
   for (Error& error : errors)
     if (error.place.file.empty()) error.place.file = "nines";
   errors.push_back({Place{"nines", 0, 0}, fmt::format("these errors are in the files of {}, not in the working tree", revision)});
-  return tl::unexpected(Refusal{failure.kind == LoadFailure::Kind::unreadable ? Exit::input_or_output : Exit::scenario_invalid, render(errors, failure.texts)});
+  return tl::unexpected(Refusal{
+      failure.kind == LoadFailure::Kind::unreadable ? Exit::input_or_output : Exit::scenario_invalid, render(errors, failure.texts), {}, outlined_inputs(failure)});
 }
 
 }  // namespace
 
-tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head, const ClusterFiles& before) {
+tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Inputs& head, const ClusterFiles& before) {
   const std::string &operand = arguments.operands.front(), &revision = arguments.base;
   auto git = GitRevision::open(revision, operand);
   if (!git) return refused_by_git(git.error());
@@ -127,19 +127,19 @@ tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const
   const std::string name = revision + ':' + operand;
   std::vector<Setting> settings = arguments.settings;
   if (!*earlier) {
-    auto from = earlier_from(head, *files);
+    auto from = earlier_from(head, settings, *files);
     if (!from) return refused_by_git(from.error());
     if (!*from)
-      return BaseSide{head, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}, true, adopted_files(head, *files)};
+      return BaseSide{std::nullopt, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}, true, adopted_files(head, *files)};
     files->note(fmt::format("{} is new, so the first side is this scenario with the files of {}.", operand, revision));
     settings.push_back(std::move(**from));
   }
-  Inputs inputs{.scenario = earlier->value_or(head.inputs().scenario), .means_data = head.inputs().means_data};
+  Inputs inputs{.scenario = earlier->value_or(head.scenario), .means_data = head.means_data};
   inputs.folder = std::filesystem::path(inputs.scenario.name).parent_path().string();
-  for (const SourceFile& catalog : head.inputs().catalogs)  // A catalogue of the command line applies to both sides.
+  for (const SourceFile& catalog : head.catalogs)  // A catalogue of the command line applies to both sides.
     if (is_named_anew(catalog.name, settings)) inputs.catalogs.push_back(catalog);
   // A new scenario takes today's catalogues and traces. A file of the deployment that the revision lacks stays absent.
-  inputs.reader = [files, is_new = !*earlier, basis = head.inputs().basis](const std::string& path, std::size_t limit) {
+  inputs.reader = [files, is_new = !*earlier, basis = head.basis](const std::string& path, std::size_t limit) {
     const auto is_it = [&](const SourceFile& file) { return file.name == path; };
     const bool is_of_deployment = basis && std::any_of(basis->files.begin(), basis->files.end(), is_it);
     return files->read(path, limit, is_new && !is_of_deployment ? IfMissing::take_todays : IfMissing::refuse);

@@ -1,6 +1,7 @@
 // The first side of `nines compare FILE --base REVISION`: the scenario and all files that it names, as they are at a revision of git.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -10,7 +11,7 @@
 namespace nines::scenarios {
 
 struct BaseSide {
-  Source source;
+  std::optional<Source> source;        // Absent if there is nothing to compare with.
   std::string name;                    // "origin/main:cluster.yaml"
   std::vector<std::string> notes;      // For the answer: which files are new or renamed, or could not be taken from git.
   bool is_new = false;                 // There is nothing to compare it with.
@@ -18,7 +19,8 @@ struct BaseSide {
 };
 
 // `head` is the scenario as it is now. If the revision lacks the scenario but has files that its `from` names, these are used with today's scenario.
-// If it has none of them, the first side is `head` itself. `before` are the paths to look for in the revision.
-tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Source& head, const ClusterFiles& before);
+// If it has none of them, the result has no source. `before` are the paths to look for in the revision.
+// The basis of `head` may be an outline.
+tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const Inputs& head, const ClusterFiles& before);
 
 }  // namespace nines::scenarios

@@ -28,6 +28,7 @@
 #include "scenarios/compare/compare.hpp"
 #include "scenarios/compare/contest.hpp"
 #include "scenarios/compare/files/file_checks.hpp"
+#include "scenarios/compare/files/settings_gate.hpp"
 #include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/report/paper.hpp"
@@ -44,9 +45,14 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
     log_error("--base needs a scenario or a file of a deployment in a git repository, not a result, a built-in scenario or standard input");
     return Exit::usage;
   }
-  auto base = load_base_side(arguments, *all.front().source, compared.files.empty() ? ClusterFiles{{arguments.operands.front()}} : compared.files.front());
-  if (!base && base.error().exit == Exit::scenario_invalid && arguments.gate)
-    base = BaseSide{*all.front().source, arguments.base + ':' + arguments.operands.front(), {repaired_note}, true};
+  auto base = load_base_side(arguments, all.front().inputs(), compared.files.empty() ? ClusterFiles{{arguments.operands.front()}} : compared.files.front());
+  const std::string name = arguments.base + ':' + arguments.operands.front();
+  std::optional<Inputs> outlined;
+  if (!base && compares_outlines(arguments) && all.front().inputs().basis) outlined = std::move(base.error().outlined);
+  if (outlined)
+    base = BaseSide{std::nullopt, name, {}};
+  else if (!base && base.error().exit == Exit::scenario_invalid && arguments.gate)
+    base = BaseSide{std::nullopt, name, {repaired_note}, true};
   if (!base) {
     log_plain(arguments.as_typed(base.error().text));
     return base.error().exit;
@@ -55,8 +61,35 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
   compared.is_new = base->is_new;
   compared.adopted = std::move(base->adopted);
   all.front().side.name = arguments.operands.front();
-  all.insert(all.begin(), Contender{.source = std::move(base->source), .side = {.name = base->name, .operand = base->name, .metrics = {}}});
+  Contender earlier = base->is_new ? all.front() : Contender{.source = std::move(base->source), .side = {}, .outlined = std::move(outlined)};
+  earlier.side = {.name = base->name, .operand = base->name, .metrics = {}};
+  all.insert(all.begin(), std::move(earlier));
   return Exit::fine;
+}
+
+// Loads the scenario of `alone`, or else its outline.
+Exit load_contender(const Arguments& alone, const ClusterFiles& files, Contender& one) {
+  auto loaded = load(alone.operands.front(), embedded_catalogs(), alone.settings, wanted_by(alone), alone.scenario_text, alone.attachments, files.others());
+  if (!loaded && loaded.error().outlined && compares_outlines(alone)) {
+    one.outlined = std::move(loaded.error().outlined);
+    one.side.name = alone.operands.front();
+    return Exit::fine;
+  }
+  auto read = logged(alone, std::move(loaded));
+  if (!read) return read.error();
+  one.side.name = read->scenario.metadata.name;
+  one.source = read->source;
+  return Exit::fine;
+}
+
+// An outline can only be compared with files. A change that takes a cluster out of the model stays an error.
+Exit refuse_lone_outline(const Arguments& arguments, const std::vector<Contender>& all) {
+  const Contender &base = all.front(), &head = all.back();
+  if (!base.outlined && !head.outlined) return Exit::fine;
+  const bool has_files = head.outlined || (head.source && !head.is_stored && head.inputs().basis);
+  if (all.size() == 2 && base.outlined && has_files) return Exit::fine;
+  log_plain(arguments.as_typed(render((head.outlined ? head : base).inputs().basis->limits, std::vector<SourceFile>())));
+  return Exit::scenario_invalid;
 }
 
 Exit add_contenders(const Arguments& arguments, Compared& compared) {
@@ -78,10 +111,7 @@ Exit add_contenders(const Arguments& arguments, Compared& compared) {
       alone.operands = {operand};
       const bool is_today = all.size() + 1 == arguments.operands.size();
       const ClusterFiles files = compared.files.empty() ? ClusterFiles{{operand}} : is_today ? compared.files.back() : compared.files.front();
-      auto read = load(alone, Wanted::scenario, files.others());
-      if (!read) return read.error();
-      one.side.name = read->scenario.metadata.name;
-      one.source = read->source;
+      if (const Exit loaded = load_contender(alone, files, one); loaded != Exit::fine) return loaded;
     }
     one.side.operand = operand;
     all.push_back(std::move(one));
@@ -92,7 +122,7 @@ Exit add_contenders(const Arguments& arguments, Compared& compared) {
   for (const Contender& one : all) names.push_back(one.side.name);
   for (Contender& one : all)
     if (std::count(names.begin(), names.end(), one.side.name) > 1) one.side.name = one.side.operand;
-  return Exit::fine;
+  return refuse_lone_outline(arguments, all);
 }
 
 // What is said about results that another version of nines wrote.
@@ -143,7 +173,7 @@ void name_versions(const OtherVersions& others, const std::vector<Contender>& al
 Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
   for (Contender& one : all) {
     one.is_stored = false;
-    if (one.source) continue;
+    if (one.source || one.outlined) continue;
     log_error("--policy needs the scenario, which " + one.side.operand + " does not hold: give the scenario, or a result as an .h5 file");
     return Exit::usage;
   }
@@ -245,7 +275,22 @@ Exit evaluate_sides(const Arguments& arguments, Request request, const GateRules
   return exit_after(contest->outcome);
 }
 
+// The answer for files that the model cannot express.
+void compare_settings(const GateRules& rules, Compared& compared) {
+  const Contender &base = compared.all.front(), &head = compared.all.back();
+  compared.gated = compared.is_new ? gate_of_new_settings(head.inputs(), rules) : gate_of_settings(base.inputs(), head.inputs(), rules);
+  compared.book.sheets = compared.gated.sheets;
+  put_verdict(compared.gated, base.side, head.side, compared.book);
+  name_versions({}, compared.all, compared.book);
+  add_sentences(compared.notes, compared.book);
+}
+
 }  // namespace
+
+bool compares_outlines(const Arguments& arguments) {
+  const auto is_wanted = [&](Format format) { return arguments.format == format || writes(arguments, format); };
+  return arguments.gate && can_do_without_figures(arguments.gates) && !is_wanted(Format::csv) && !is_wanted(Format::html);
+}
 
 GateRules rules_of(const Arguments& arguments) {
   GateRules rules = arguments.gates;
@@ -268,6 +313,10 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   listen_to_signals();
   GateRules rules = rules_of(arguments);
   rules.has_real_paths = rules.has_real_paths || has_moved;
+  if (all.front().outlined) {
+    compare_settings(rules, compared);
+    return Exit::fine;
+  }
   const bool is_automatic = arguments.method == Method::automatic || (rules.policy && !arguments.method);
   const auto request = [&] { return request_of(arguments, is_automatic ? quickest_method(compared.all) : Request::Method::simulate); };
   std::optional<Gated> unevaluated = arguments.gate && !(shows_figures && prints_figures(arguments)) ? gate_of_same_model(all, rules) : std::nullopt;

@@ -26,6 +26,9 @@ struct Compared {
 
 GateRules rules_of(const Arguments& arguments);
 
+// Whether the gate compares the settings of files that the model cannot express. Otherwise they are an error.
+bool compares_outlines(const Arguments& arguments);
+
 inline constexpr const char* repaired_note = "Its earlier files have errors, so it is judged as a new cluster.";
 
 // Each step logs its errors.

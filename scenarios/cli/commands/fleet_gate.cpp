@@ -12,12 +12,15 @@
 #include "scenarios/cli/commands/compared.hpp"
 #include "scenarios/cli/batch/fleet_changes.hpp"
 #include "scenarios/cli/batch/fleet_moves.hpp"
+#include "scenarios/cli/batch/fleet_outlines.hpp"
 #include "scenarios/cli/batch/fleet_pairs.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/compare/files/file_checks.hpp"
 #include "scenarios/compare/files/fleet_answer.hpp"
+#include "scenarios/compare/files/settings_gate.hpp"
+#include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/run/source/resources.hpp"
 
 namespace nines::scenarios {
@@ -33,8 +36,7 @@ bool is_present_folder(const std::string& path) {
   return std::filesystem::is_directory(path, ignored);
 }
 
-std::vector<std::string> contents_of(const Source& source) {
-  const Inputs& inputs = source.inputs();
+std::vector<std::string> contents_of(const Inputs& inputs) {
   std::vector<std::string> texts = inputs.basis ? inputs.basis->digests : std::vector<std::string>();
   texts.push_back(inputs.scenario.text);
   if (inputs.trace) texts.push_back(inputs.trace->text);
@@ -118,6 +120,25 @@ class FleetGate {
       if (error == Exit::fine) error = exit;
     }
     return error;
+  }
+
+  // Compares the settings of the clusters that the model cannot express, and that no scenario names.
+  void add_outlined_clusters(const BatchFiles& found) {
+    std::set<std::string> taken = compared_;
+    for (const std::string& path : paths_of(today_)) taken.insert(FleetChanges::usual_path(path));
+    for (const auto& [before, now] : outlined_clusters(found, changes_, std::move(taken))) {
+      const std::string& path = now.scenario.name;
+      for (const Inputs* side : {&before, &now})
+        for (const std::string& file : files_of(*side)) left_.erase(file);
+      if (contents_of(before) == contents_of(now)) {
+        answer_.add_unchanged(path);
+        continue;
+      }
+      const Gated gated = gate_of_settings(before, now, rules_of(arguments_));
+      analysis::Book book;
+      book.answer.title = verdict_sentence(gated);
+      answer_.add(path, "changed", gated, book);
+    }
   }
 
   // Accounts for the changed files that belong to none of today's clusters.
@@ -208,7 +229,9 @@ class FleetGate {
     const auto loads = [&](const ClusterFiles& files) {
       return load(files.first(), embedded_catalogs(), arguments_.settings, wanted_by(arguments_), {}, {}, files.others());
     };
-    if (const auto loaded = loads(old); !loaded && loaded.error().exit == Exit::scenario_invalid && loads(now)) {
+    const auto loaded = loads(old);
+    const bool is_outlined = !loaded && loaded.error().outlined && compares_outlines(arguments_);
+    if (!loaded && !is_outlined && loaded.error().exit == Exit::scenario_invalid && loads(now)) {
       compared.is_new = true;
       compared.notes.emplace_back(repaired_note);
       return now;
@@ -233,13 +256,14 @@ class FleetGate {
 
   Exit add_loaded(const ClusterFiles& now, const Arguments& alone, Compared& compared) {
     const std::string& path = alone.operands.back();
-    if (!compared.all.front().source || !compared.all.back().source) return Exit::usage;
-    const Source &base = *compared.all.front().source, &head = *compared.all.back().source;
+    if (!std::ranges::all_of(compared.all, [](const Contender& one) { return one.source || one.outlined; })) return Exit::usage;
+    const Inputs &base = compared.all.front().inputs(), &head = compared.all.back().inputs();
     std::vector<std::string> earlier = files_of(base);
     for (std::string& file : earlier) file = changes_.todays_path(file);
     const std::vector<std::string> today = files_of(head);
     for (const std::string& file : earlier) left_.erase(file);
     for (const std::string& file : today) left_.erase(file);
+    compared_.insert(today.begin(), today.end());
     if (now.servers.empty())
       for (const std::string& file : today) mixed_directories_.insert(std::filesystem::path(file).parent_path());
     if (!compared.is_new) accounted_.insert(earlier.begin(), earlier.end());
@@ -268,6 +292,7 @@ class FleetGate {
   std::vector<ClusterFiles> today_;                    // Their paths are spelled like the operands.
   std::vector<ClusterFiles> earlier_;                  // Only those of manifests that no file names.
   std::set<std::string> clusters_;                     // The files that declare today's clusters.
+  std::set<std::string> compared_;                     // All files of today's clusters.
   std::set<std::string> accounted_;                    // An earlier cluster whose first file is among these is not deleted.
   std::set<std::filesystem::path> mixed_directories_;  // They have files of a cluster that is not made of loose manifests.
 };
@@ -298,9 +323,11 @@ Exit gate_fleet(const Arguments& arguments) {
   }
   Arguments search = arguments;
   search.operands = changes->operands();
-  FleetGate fleet(arguments, *changes, find_batch_files(search));
+  const BatchFiles found = find_batch_files(search);
+  FleetGate fleet(arguments, *changes, found);
   const Exit error = fleet.add_clusters();
   if (error == Exit::interrupted) return error;
+  if (compares_outlines(arguments)) fleet.add_outlined_clusters(found);
   fleet.add_other_files();
   if (fleet.answer().is_empty()) {
     log_error("no cluster was found: give a folder with scenarios, or with files that 'nines import' reads");

@@ -1,6 +1,7 @@
 #include "scenarios/compare/files/account.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <iterator>
 #include <map>
@@ -106,6 +107,7 @@ class Accountant {
     if (const ChangeRule* rule = lenient_rule_for(one); rule != nullptr && !is_selected_label(one))
       return {minor, rule->why};
     if (auto reason = why_harmless(one, read)) return {minor, std::move(*reason)};
+    if (!files().have_model()) return {may_matter, "nines cannot judge it without figures"};
     if (is_read_in_part) return {may_matter, "nines models only a part of its effect"};
     return {may_matter,
             owners_.is_examined(one, read.idle) ? "it moves no judged figure" : "nines does not read it"};
@@ -132,6 +134,7 @@ class Accountant {
     if (auto reason = why_safe_direction(one, files())) return reason;
     if (auto reason = why_image_is_harmless(one, files())) return reason;
     if (is_declared_for_others(one)) return "it belongs to another program";
+    if (is_removed_monitoring(one)) return "it changes only the monitoring";
     if (auto reason = why_unrelated_in_compose(one, files())) return reason;
     // The logins and the ports of a store are part of the brokers' connection to it.
     const bool is_of_store = old_reach_.stores.contains(one.part()) || new_reach_.stores.contains(one.part());
@@ -162,6 +165,17 @@ class Accountant {
       return false;
     if (one.steps.size() > 3 && !one.is.empty() && !one.key.ends_with("/driver/")) return false;
     return !old_reach_.used_names.contains(one.steps[2]) && !new_reach_.used_names.contains(one.steps[2]);
+  }
+
+  // The brokers may reach each other through any other Service, even if they compute its name.
+  bool is_removed_monitoring(const RawDifference& one) const {
+    if (!one.key.starts_with("/service/") || !one.is_of_whole_part() || !one.is.empty()) return false;
+    const std::string name = one.part().substr(one.part().find(' ') + 1);
+    const auto ends_name = [&](const char* end) { return name.ends_with(end); };
+    const auto names_it = [&](const auto& part) { return contains_text(&part.second, name); };
+    return std::ranges::any_of(std::array{"-metrics", "-exporter", "-prometheus", "-monitoring"},
+                               ends_name) &&
+           std::ranges::none_of(after_.children, names_it);
   }
 
   bool is_bystander(const std::string& part) const {
@@ -280,6 +294,12 @@ std::vector<FileChange> file_changes(const Source& base, const Source& head, con
   HeadPlaces places(base, head);
   return changes_of({before, after, brokers_release(head), head.catalogs(), caution}, read,
                     [&](const Place& place) { return places.of(place); });
+}
+
+std::vector<FileChange> outlined_changes(const Inputs& base, const Inputs& head) {
+  HeadPlaces places(base, head);
+  return changes_of({*base.basis, *head.basis, head.basis->release, embedded_catalogs(), Caution::subject},
+                    {}, [&](const Place& place) { return places.of(place); });
 }
 
 std::vector<FileChange> dangerous_settings(const Source& cluster) {

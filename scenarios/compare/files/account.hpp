@@ -52,6 +52,9 @@ enum class Caution : std::uint8_t { subject, all_changes };
 std::vector<FileChange> file_changes(const Source& base, const Source& head, const ReadValues& read,
                                      Caution caution);
 
+// The same if the basis of a side is an outline, so that no check has examined any value.
+std::vector<FileChange> outlined_changes(const Inputs& base, const Inputs& head);
+
 // The settings of a new cluster that would be harmful as a change. It needs have_files().
 std::vector<FileChange> dangerous_settings(const Source& cluster);
 

@@ -117,6 +117,7 @@ Gated FleetAnswer::gated() const {
     for (std::size_t i = 0; i < own.unjudged.size(); ++i)
       (i < own.may_matter ? all.unjudged : minor).emplace_back(own.unjudged[i]).suite = member.path;
     all.confirmed += own.confirmed;
+    all.without_figures += own.without_figures;
     for (const std::string& label : own.uncertain) all.uncertain.push_back(label + " in " + member.path);
   }
   all.may_matter = all.unjudged.size();

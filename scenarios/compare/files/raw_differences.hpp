@@ -24,6 +24,8 @@ struct RawDifference : KeyPath {
 struct ComparedFiles {
   const Basis &base, &head;
   const RawTree &before, &after;
+
+  bool have_model() const { return base.limits.empty() && head.limits.empty(); }  // False for outlines.
 };
 
 inline constexpr std::size_t most_differences = 20'000;  // The comparison stops at so many.

@@ -23,13 +23,23 @@ bool stays_within_limit(const RawDifference& one, const RawTree& after) {
   return amount_in(one.is.back().text, one.key) <= amount_in(limit->values.back().text, one.key);
 }
 
-bool is_new_replicated_topic(const RawDifference& one, const RawTree& after) {
+// Without the checks of its cluster, a topic of Kafka must show by itself that it is not weak.
+bool is_plainly_safe_topic(const RawTree* spec) {
+  const auto replicas = read_kubernetes_quantity(only_value(tree_below(spec, {"replicas"})).value_or(""));
+  const auto minimum = only_value(tree_below(spec, {"config", "mininsyncreplicas"}));
+  return replicas >= 3 && minimum.value_or("2") == "2" && tree_below(spec, {"topicname"}) == nullptr &&
+         tree_below(spec, {"config", "uncleanleaderelectionenable"}) == nullptr;
+}
+
+bool is_new_replicated_topic(const RawDifference& one, const ComparedFiles& files) {
+  const RawTree& after = files.after;
   if (!one.is_of_whole_part() || !one.was.empty() || rule_for(change_rules().hold_data, one.key) == nullptr)
     return false;
   // Only the checks of its cluster can tell whether a topic of Kafka is weak, or redefines an existing one.
   const auto is_kafka = [](const auto& part) { return part.first.starts_with("Kafka "); };
   if (one.key.starts_with("/kafkatopic/") && std::ranges::none_of(after.children, is_kafka)) return false;
   const RawTree* spec = tree_below(one.find_in(after, one.steps.size() - 1), {"spec"});
+  if (one.key.starts_with("/kafkatopic/") && !files.have_model()) return is_plainly_safe_topic(spec);
   return std::ranges::any_of(std::array{"replicas", "replicationfactor"}, [&](const char* word) {
     const RawTree* copies = tree_below(spec, {word});
     return copies != nullptr && !copies->values.empty() &&
@@ -101,9 +111,15 @@ bool is_first_preference_to_spread(const RawDifference& one, const ComparedFiles
   });
 }
 
-// The last step of an upgrade of Kafka. Without the key, Strimzi uses the version of the release.
+// The last step of an upgrade of Kafka. Without the key, Strimzi uses the version of the release. It also
+// holds the protocol back until all brokers run their new release. Without it, they must already run that.
 bool finishes_upgrade(const RawDifference& one, const ComparedFiles& files) {
-  if (one.key != "/kafka/spec/kafka/metadataversion/") return false;
+  const bool is_of_strimzi = one.key == "/kafka/spec/kafka/metadataversion/" ||
+                             one.key == "/kafka/spec/kafka/config/interbrokerprotocolversion/" ||
+                             one.key == "/kafka/spec/kafka/config/logmessageformatversion/";
+  const bool follows_release =
+      one.key.ends_with("interbrokerprotocolversion/") && files.base.release == files.head.release;
+  if (!is_of_strimzi && !follows_release) return false;
   const auto major_and_minor = [](const std::string& text) {
     std::vector<int> numbers = numbers_of_release(text);
     numbers.resize(2);
@@ -124,7 +140,7 @@ std::optional<std::string> why_safe_direction(const RawDifference& one, const Co
   if (auto reason = why_value_is_safe(one, files)) return reason;
   const ChangeRule* added = rule_for(change_rules().safe_to_add, one.key);
   if (added != nullptr && one.was.empty()) return added->why;
-  if (is_new_replicated_topic(one, files.after)) return "it is new, and has several replicas";
+  if (is_new_replicated_topic(one, files)) return "it is new, and has several replicas";
   if (is_first_preference_to_spread(one, files)) return "it only prefers to keep the pods apart";
   if (finishes_upgrade(one, files)) return "it finishes an upgrade, which then cannot be undone";
   return std::nullopt;

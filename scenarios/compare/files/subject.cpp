@@ -75,6 +75,31 @@ bool is_of_sidecar(const RawDifference& one, const RawTree& before, const RawTre
   return is_apart(before) && is_apart(after);
 }
 
+// A volume of a ConfigMap or a Secret that only sidecars mount. A sidecar mounts no other volumes.
+bool is_volume_of_sidecars(const RawDifference& one, const RawTree& before, const RawTree& after) {
+  const auto list = std::ranges::find(one.steps, "volumes");
+  if (one.steps.end() - list < 2 || one.key.find("/spec/volumes/#/") == std::string::npos) return false;
+  const auto up = static_cast<std::size_t>(one.steps.end() - list) - 2;
+  const auto is_apart = [&](const RawTree& root) {
+    const RawTree *volume = one.find_in(root, up), *pod = one.find_in(root, up + 2);
+    const RawTree* containers = tree_below(pod, {"containers"});
+    const auto mounts_it = [&](const auto& container) {
+      const RawTree* mounts = tree_below(&container.second, {"volumemounts"});
+      return mounts != nullptr && mounts->children.contains(list[1]);
+    };
+    const auto needs_it = [&](const auto& container) {
+      return mounts_it(container) && !is_sidecar(&container.second, pod);
+    };
+    const RawTree* first = tree_below(pod, {"initcontainers"});
+    const bool is_configuration = volume == nullptr || tree_below(volume, {"configmap"}) != nullptr ||
+                                  tree_below(volume, {"secret"}) != nullptr;
+    return is_configuration && has_container_of_product(containers) &&
+           std::ranges::none_of(containers->children, needs_it) &&
+           (first == nullptr || std::ranges::none_of(first->children, mounts_it));
+  };
+  return is_apart(before) && is_apart(after);
+}
+
 // The chart's own PostgreSQL serves Web Modeler, unless the brokers are pointed at it.
 bool is_of_other_database(const RawDifference& one, const RawTree& before, const RawTree& after) {
   const auto may_use_it = [](const RawTree& root) {
@@ -148,6 +173,7 @@ std::optional<std::string> why_unrelated(const RawDifference& one, const RawTree
                                          const RawTree& after) {
   if (is_of_client_service(one, before, after)) return "it changes only how clients reach the cluster";
   if (is_of_sidecar(one, before, after)) return "it belongs to another program";
+  if (is_volume_of_sidecars(one, before, after)) return "it belongs to another program";
   if (is_of_other_database(one, before, after)) return "it belongs to another program";
   return may_hide_command(one) ? std::nullopt : why_unrelated(one);
 }

@@ -143,6 +143,17 @@ bool is_of_release(const RawDifference& one, const Basis& base, const Basis& hea
     return from != to && names_release(one.was, from) && names_release(one.is, to) &&
            variant_of_tag(one.was.front().text) == variant_of_tag(one.is.front().text);
   };
+  if (base.limits.empty() != head.limits.empty()) return false;  // No step compares these releases.
+  // A vendor may number its tags differently, as Confluent does. The import has read the release from them.
+  const auto gave_release = [](const std::vector<RawValue>& tag, const Basis& basis) {
+    const Place &read = basis.release_place, &own = tag.front().place;
+    return !basis.release.empty() && own.file == read.file && own.line == read.line &&
+           own.column == read.column;
+  };
+  if (one.key.ends_with("/image/tag/") && one.was.size() == 1 && one.is.size() == 1 &&
+      base.release != head.release && gave_release(one.was, base) && gave_release(one.is, head) &&
+      variant_of_tag(one.was.front().text) == variant_of_tag(one.is.front().text))
+    return true;
   const bool is_version =
       one.key.ends_with("tag/") || one.key.ends_with("version/") || one.key.ends_with("revision/");
   return is_version &&

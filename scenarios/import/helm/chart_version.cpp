@@ -164,8 +164,10 @@ Result<Said<std::string>> choose_release(const ImportSettings& settings, const S
   const std::string oldest = chart_versions(catalogs).front();
   if (settings.chart_version.empty() && release.value == "8." + std::to_string(numbers_of_release(oldest).back() - 1))
     return Said<std::string>{oldest, assumed("the chart of " + release.value + " is not known, and this is the next one"), release.place};
-  if (find_chart(catalogs, release.value) == nullptr) return fail(release.place, no_chart(catalogs, release.value));
-  return release;
+  if (find_chart(catalogs, release.value) != nullptr) return release;
+  // The gate's rules hold for the sections of older charts, but a later chart may have others.
+  return (is_too_old(catalogs, release.value) ? fail_at_limit(release.place, no_chart(catalogs, release.value))
+                                              : fail(release.place, no_chart(catalogs, release.value)));
 }
 
 ChartRelease chart_release(const std::string& release, const ImportSettings& settings, const Said<std::string>& version, const Catalogs& catalogs) {

@@ -288,6 +288,14 @@ Result<Deployment> read_helm(const std::vector<SourceFile>& files, const ImportS
   return followed->noted_in(read_followed_values(kept, *followed, settings, catalogs));
 }
 
+Result<Deployment> outline_of_values(const std::vector<const SourceFile*>& files, const Followed& followed, const Catalogs& catalogs) {
+  return merged_values(files, followed, catalogs).map([](ChartValues given) {
+    Deployment outline;
+    outline.values = std::move(given.values);
+    return outline;
+  });
+}
+
 Result<Deployment> read_followed_values(const std::vector<const SourceFile*>& files, const Followed& followed, const ImportSettings& settings,
                                         const Catalogs& catalogs) {
   auto given = merged_values(files, followed, catalogs);

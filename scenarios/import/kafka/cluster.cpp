@@ -276,9 +276,10 @@ Result<void> read_controllers(const SeenProgram& broker, const Brokers& controll
                               Deployment& deployment) {
   const Said<int> count = count_of_controllers(broker, controllers);
   if (count.value == 0)
-    return fail(broker.replicas.place,
-                "no node of this Kafka has the role controller; add its KafkaNodePool or its file. ZooKeeper "
-                "has no profile");
+    return fail_at_limit(
+        broker.replicas.place,
+        "no node of this Kafka has the role controller; add its KafkaNodePool or its file. ZooKeeper "
+        "has no profile");
   if (count.value > most_controllers)
     return fail(count.place, fmt::format("{} controllers; a Raft group can have at most 15", count.value));
   set_key(deployment, "cluster.controllers.count",

@@ -216,7 +216,8 @@ class TopicsReader {
       by_replicas[read.replicas.value] += read.partitions.value;
       deployment_.partitions.value += read.partitions.value;
       if (deployment_.partitions.value > most_topic_partitions)
-        return fail(read.partitions.place, "the topics have more than 20,000 partitions; give fewer");
+        return fail_at_limit(read.partitions.place,
+                             "the topics have more than 20,000 partitions; give fewer");
     }
     if (topics_.size() > 1) deployment_.partitions.how += fmt::format(", and of {} more", topics_.size() - 1);
     const auto weight = [&](const ReadTopic& one) {

@@ -27,8 +27,8 @@ std::string names_of_brokers(const Brokers& brokers) {
 }
 
 tl::unexpected<Errors> several_clusters(const Brokers& brokers) {
-  return fail(brokers[1]->replicas.place,
-              "these workloads are not one cluster together: " + names_of_brokers(brokers) + "; give the manifests of one");
+  return fail_at_limit(brokers[1]->replicas.place,
+                       "these workloads are not one cluster together: " + names_of_brokers(brokers) + "; give the manifests of one");
 }
 
 // Unless their settings join them, workloads of one cluster have the same release, or the same label of their operator.

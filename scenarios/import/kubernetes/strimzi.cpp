@@ -118,10 +118,10 @@ Result<void> add_strimzi(const KnownProduct& product, const std::vector<const No
   if (std::any_of(programs.begin(), programs.end(), [](const SeenProgram& program) { return program.runs.is_zeebe(); })) return {};
   for (const Node* kafka : clusters) {
     if (const Node* zookeeper = below(*kafka, {"spec", "zookeeper"}))
-      return fail(zookeeper->place, "this Kafka uses ZooKeeper, which has no profile; only KRaft controllers are simulated");
+      return fail_at_limit(zookeeper->place, "this Kafka uses ZooKeeper, which has no profile; only KRaft controllers are simulated");
     if (std::none_of(pools.begin(), pools.end(), [&](const Node* pool) { return belongs(pool, kafka); }))
-      return fail(kafka->place, "this Kafka has no node pools; add the KafkaNodePool resources with the label strimzi.io/cluster: " +
-                                    shown_name(text_below(*kafka, {"metadata", "name"})));
+      return fail_at_limit(kafka->place, "this Kafka has no node pools; add the KafkaNodePool resources with the label strimzi.io/cluster: " +
+                                             shown_name(text_below(*kafka, {"metadata", "name"})));
   }
   return {};
 }

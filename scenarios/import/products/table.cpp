@@ -70,7 +70,7 @@ KnownProduct row_of_kafka() {
   return {.title = "Kafka",
           .images = {.names = {"kafka", "kafka-native", "cp-kafka", "cp-server"},
                      .command = "kafka-server-start",
-                     .own_variables = {"KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES"},
+                     .own_variables = {"KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES", "KAFKA_CFG_ZOOKEEPER_CONNECT"},
                      .release_of_vendor = kafka_release_of_vendor,
                      .own_settings = {"process_roles"}},
           .profile = {kafka_controllers_profile, "4."},

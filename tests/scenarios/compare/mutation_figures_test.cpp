@@ -8,6 +8,7 @@
 #include <boost/algorithm/string/join.hpp>
 #include <gtest/gtest.h>
 
+#include "scenarios/compare/files/settings_gate.hpp"
 #include "scenarios/compare/gate.hpp"
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/from.hpp"
@@ -109,6 +110,17 @@ std::string text_of_documents(const Node& documents) {
   return text;
 }
 
+// The files of a side, as if the model could not express them.
+Inputs as_outline(const Source& source) {
+  Basis outline = *source.inputs().basis;
+  outline.limits = {{{outline.files.front().name, 1, 1}, "it is a test"}};
+  outline.release.clear();
+  outline.chart_version.clear();
+  Inputs inputs = source.inputs();
+  inputs.basis = std::make_shared<const Basis>(std::move(outline));
+  return inputs;
+}
+
 // "refused", "vanished", or the status of the first difference. The gate must act on each status.
 std::string fate_of(const Source& base, const Texts& files) {
   const auto head = imported(files);
@@ -130,6 +142,10 @@ std::string fate_of(const Source& base, const Texts& files) {
   const bool is_other_release = was.release != is.release || was.chart_version != is.chart_version;
   const bool has_step = std::ranges::any_of(gated.gates, [](const analysis::Gate& one) { return !one.row.note.empty() || one.row.head == "changed"; });
   EXPECT_TRUE(count["judged"] == 0 || !gated.changed.empty() || is_other_release || has_step);
+  if (analysis::worst(gated.gates) == analysis::Verdict::failed) {
+    const Gated alone = gate_of_settings(as_outline(base), as_outline(*head), {.tolerances = {}, .policy = Policy::safety});
+    EXPECT_NE(analysis::worst(alone.gates), analysis::Verdict::passed) << "what fails with a model stops the gate without one";
+  }
   return rows.empty() ? "vanished" : rows.front().front().text;
 }
 

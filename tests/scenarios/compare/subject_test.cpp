@@ -374,4 +374,37 @@ TEST(GateSubject, NoPartOfASecretIsPrintedAsAKey) {
     }
 }
 
+TEST(Subject, AVolumeOfConfigurationIsMinorIfOnlySidecarsMountIt) {
+  using boost::algorithm::replace_first_copy;
+  const auto with_volume = [](const std::string& text, const std::string& source) {
+    return replace_first_copy(text, "      containers:", "      volumes: [{name: extra, " + source + "}]\n      containers:");
+  };
+  const std::string mount = "{name: extra, mountPath: /extra}";
+  const std::string in_sidecar = replace_first_copy(std::string(etcd), "\"helper:1\"", "\"helper:1\", volumeMounts: [" + mount + ']');
+  const std::string in_server = replace_first_copy(std::string(etcd), "/data}]", "/data}, " + mount + ']');
+  EXPECT_EQ(gravest(with_volume(in_sidecar, "configMap: {name: a}"), etcd), minor);
+  EXPECT_EQ(gravest(with_volume(in_sidecar, "hostPath: {path: /a}"), etcd), may_matter);
+  EXPECT_EQ(gravest(with_volume(in_server, "configMap: {name: a}"), with_volume(in_server, "configMap: {name: b}")), may_matter);
+}
+
+TEST(Subject, OnlyAServiceForMetricsMayBeRemoved) {
+  const auto with_service = [](const std::string& name) {
+    return etcd + ("---\n{apiVersion: v1, kind: Service, metadata: {name: " + name + "}, spec: {selector: {app: keys}}}\n");
+  };
+  const auto naming_it = [](const std::string& text) {
+    return boost::algorithm::replace_first_copy(text, "  replicas:", "  serviceName: keys-metrics\n  replicas:");
+  };
+  EXPECT_EQ(gravest(with_service("keys-metrics"), etcd), minor);
+  EXPECT_EQ(gravest(with_service("keys-0"), etcd), may_matter);
+  EXPECT_EQ(gravest(naming_it(with_service("keys-metrics")), naming_it(etcd)), may_matter);
+}
+
+TEST(Subject, AVendorsTagIsJudgedAsTheReleaseThatItStandsFor) {
+  const auto with_tag = [](const std::string& tag) {
+    return "services: {log: {image: 'confluentinc/cp-kafka:" + tag + "', environment: {KAFKA_PROCESS_ROLES: 'broker,controller'}}}";
+  };
+  EXPECT_EQ(gravest(with_tag("7.6.1"), with_tag("7.7.0")), judged);
+  EXPECT_EQ(gravest(with_tag("7.6.1"), with_tag("7.7.0-ubi")), may_matter);
+}
+
 }  // namespace nines::scenarios::subject_test

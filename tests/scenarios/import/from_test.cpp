@@ -55,7 +55,8 @@ std::string line_of(const Source& source, const std::string& path) {
 std::vector<std::string> unread_after(const std::string& before, const std::string& after, const std::string& keys = {}) {
   std::vector<std::string> lines;
   const Source was = on_values(keys, before), is = on_values(keys, after);
-  for (const UnreadChange& one : unread_changes(was, is)) lines.push_back(one.text.substr(0, one.text.rfind(": nines does not read")));
+  for (const UnreadChange& one : unread_changes(was.inputs(), is.inputs()))
+    lines.push_back(one.text.substr(0, one.text.rfind(": nines does not read")));
   for (const ChangedSetting& one : overridden_changes(was, is)) lines.push_back("overridden " + scenarios::line_of(one));
   return lines;
 }
