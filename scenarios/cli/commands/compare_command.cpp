@@ -275,8 +275,9 @@ Exit evaluate_sides(const Arguments& arguments, Request request, const GateRules
   return exit_after(contest->outcome);
 }
 
-// The answer for files that the model cannot express.
-void compare_settings(const GateRules& rules, Compared& compared) {
+// The answer for files that the model cannot express. The user has named them, so a change that is not judged must not pass.
+void compare_settings(GateRules rules, Compared& compared) {
+  rules.enforces = true;
   const Contender &base = compared.all.front(), &head = compared.all.back();
   compared.gated = compared.is_new ? gate_of_new_settings(head.inputs(), rules) : gate_of_settings(base.inputs(), head.inputs(), rules);
   compared.book.sheets = compared.gated.sheets;

@@ -102,8 +102,7 @@ bool can_do_without_figures(const GateRules& rules) {
   return rules.policy && !rules.named && rules.tolerances.empty() && !rules.counts_all_changes;
 }
 
-Gated gate_of_settings(const Inputs& base, const Inputs& head, GateRules rules) {
-  rules.enforces = true;
+Gated gate_of_settings(const Inputs& base, const Inputs& head, const GateRules& rules) {
   const Basis &was = *base.basis, &is = *head.basis;
   Checks checks = reference_checks(base, head, rules);
   if (!was.limits.empty() && !is.limits.empty() && !was.release.empty() && !is.release.empty() &&

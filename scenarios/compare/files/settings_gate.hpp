@@ -1,5 +1,5 @@
 // The gate for files that the model cannot express, such as those of Kafka with ZooKeeper. It compares only
-// their settings. No figure can clear a change of data, quorum or capacity, so each one stops the gate.
+// their settings. No figure can clear a change of data, quorum or capacity, so each one is left unjudged.
 #pragma once
 
 #include "scenarios/compare/gate.hpp"
@@ -11,7 +11,7 @@ namespace nines::scenarios {
 bool can_do_without_figures(const GateRules& rules);
 
 // Both sides have the texts of their files, and the basis of at least one is an outline: see Basis::limits.
-Gated gate_of_settings(const Inputs& base, const Inputs& head, GateRules rules);
+Gated gate_of_settings(const Inputs& base, const Inputs& head, const GateRules& rules);
 
 // The same for an outline that has no earlier version.
 Gated gate_of_new_settings(const Inputs& head, const GateRules& rules);

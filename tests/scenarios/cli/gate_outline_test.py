@@ -145,12 +145,18 @@ class Repository(Folder):
                                               (7, "flow/cluster.yaml", "flow/values.yaml", "Size: 3", "Size: 1"),
                                               (7, "flow/cluster.yaml", "flow/cluster.yaml", "from", "zones: 1\nfrom")):
             self.write({"fleet/" + name: self.files[name].replace(old, new)})
-            calls = [("old", "fleet", "--in-place"), ("fleet", "--base=HEAD")] + ([("fleet/" + cluster, "--base=HEAD")] if cluster else [])
+            calls = [("old", "fleet", "--in-place", "--enforce"), ("fleet", "--base=HEAD", "--enforce")]
+            calls += [("fleet/" + cluster, "--base=HEAD")] if cluster else []
             for call in calls:
                 with self.subTest((name, new, call)):
                     self.gate(code, *call)
                     self.assertIn("No figures were computed", self.said)
             self.write({"fleet/" + name: self.files[name]})
+
+    def test_a_folder_without_enforce_keeps_its_released_exit_code(self):
+        self.write({"fleet/log/kafka.yaml": STRIMZI.replace("replicas: 5", "replicas: 1")})
+        self.gate(0, "fleet", "--base=HEAD")
+        self.assertIn("add --enforce", self.said)
 
     def test_unchanged_clusters_pass(self):
         self.gate(0, "fleet", "--base=HEAD", "--enforce")
