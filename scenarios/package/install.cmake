@@ -27,6 +27,7 @@ foreach(folder bench models models/world analysis tests tests/real/catch_up test
                models/workload analysis/exact analysis/rare analysis/stats scenarios/compare scenarios/import scenarios/run)
   install(FILES ${folder}/README.md DESTINATION ${doc}/nines/${folder} COMPONENT cli)
 endforeach()
+install(FILES scenarios/cli/main.cpp DESTINATION ${doc}/nines/scenarios/cli COMPONENT cli)  # README.md links to it.
 install(FILES scenarios/schema/scenario.schema.json DESTINATION ${CMAKE_INSTALL_DATADIR}/nines COMPONENT cli)
 install(DIRECTORY scenarios/catalog/census DESTINATION ${doc}/nines/scenarios/catalog COMPONENT cli PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY scenarios/library DESTINATION ${doc}/nines COMPONENT cli)
