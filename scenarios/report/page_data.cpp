@@ -305,6 +305,7 @@ std::string page_data(const std::vector<Findings>& answers, const Designs* desig
   std::vector<analysis::ProductWords> products;
   products.reserve(answers.size());
   for (const Findings& found : answers) products.push_back(table_words(found.report.subject));
+  if (answers.empty() && designs != nullptr && designs->paper) products.push_back(designs->words);
   const analysis::ProductWords words = analysis::table_words(products), usual;
   if (words.broker != usual.broker || words.partition != usual.partition || words.has_own_sites)
     page["nouns"] = {{"broker", words.broker}, {"partition", words.partition}, {"names", words.names}};
