@@ -1,7 +1,11 @@
 // Scales for the chart against cost, and places for its labels.
 
 /**
- * @typedef {{at: (value: number) => number, ticks: number[], is_log: boolean, has: (value: number) => boolean}} Scale
+ * @typedef {object} Scale
+ * @property {(value: number) => number} at
+ * @property {(value: number) => boolean} has
+ * @property {number[]} ticks
+ * @property {boolean} is_log
  * @typedef {{x: number, y: number, width: number, height: number}} Box
  */
 
@@ -10,7 +14,9 @@ function scale_over(marks, is_log, from, to) {
   const [low, high] = [marks[0], marks[marks.length - 1]],
     warp = is_log ? Math.log : Number;
   return {
-    at: value => from + ((to - from) * (warp(Math.min(high, Math.max(low, value))) - warp(low))) / (warp(high) - warp(low)),
+    at: value =>
+      from +
+      ((to - from) * (warp(Math.min(high, Math.max(low, value))) - warp(low))) / (warp(high) - warp(low)),
     ticks: marks,
     is_log,
     has: value => value >= low && value <= high,
@@ -24,7 +30,10 @@ function logarithmic_ticks(least, most) {
     powers = Array.from({length: Math.ceil((last - first) / step) + 1}, (_, i) => 10 ** (first + i * step));
   if (most / least > 30) return powers;
   const all = powers.flatMap(power => [power, 2 * power, 5 * power]);
-  return all.slice(all.findLastIndex(one => one <= least / 1.1), all.findIndex(one => one >= most * 1.1) + 1);
+  return all.slice(
+    all.findLastIndex(one => one <= least / 1.1),
+    all.findIndex(one => one >= most * 1.1) + 1,
+  );
 }
 
 /**
@@ -45,11 +54,17 @@ function cost_scale([least = 1, most = 1], from, to) {
     [, step] = ticks(most - least + 2 * room, Math.max(3, Math.floor((to - from) / 70))),
     first = Math.max(0, Math.floor((least - room) / step)),
     count = Math.ceil((most + room) / step) - first + 1;
-  return scale_over(Array.from({length: count}, (_, i) => (first + i) * step), false, from, to);
+  return scale_over(
+    Array.from({length: count}, (_, i) => (first + i) * step),
+    false,
+    from,
+    to,
+  );
 }
 
 /** @type {(a: Box, b: Box) => boolean} */
-const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const overlap = (a, b) =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 /**
  * The nearest free box next to a point, or undefined if there is none.
@@ -59,15 +74,34 @@ const overlap = (a, b) => a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.
  * @param {Box[]} taken
  */
 function free_box({x, y}, {width, height}, area, taken) {
-  const directions = [[1, 0], [0, -1], [0, 1], [-1, 0], [1, -1], [1, 1], [-1, -1], [-1, 1]];
+  const directions = [
+    [1, 0],
+    [0, -1],
+    [0, 1],
+    [-1, 0],
+    [1, -1],
+    [1, 1],
+    [-1, -1],
+    [-1, 1],
+  ];
   const boxes = [11, 22, 38, 56].flatMap(distance =>
     directions.map(([right, down]) => {
       const gap = right && down ? 0.8 * distance : distance;
-      return {x: x + right * gap - ((1 - right) * width) / 2, y: y + down * gap - ((1 - down) * height) / 2, width, height, distance};
+      return {
+        x: x + right * gap - ((1 - right) * width) / 2,
+        y: y + down * gap - ((1 - down) * height) / 2,
+        width,
+        height,
+        distance,
+      };
     }),
   );
   /** @type {(box: Box) => boolean} */
-  const is_inside = box => box.x >= area.x && box.y >= area.y && box.x + width <= area.x + area.width && box.y + height <= area.y + area.height;
+  const is_inside = box =>
+    box.x >= area.x &&
+    box.y >= area.y &&
+    box.x + width <= area.x + area.width &&
+    box.y + height <= area.y + area.height;
   return boxes.find(box => is_inside(box) && !taken.some(other => overlap(box, other)));
 }
 

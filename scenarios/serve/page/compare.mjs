@@ -11,9 +11,11 @@ import {distinct_words} from './survey.mjs';
  * @property {boolean} has_same_terms
  */
 
-// The shown design takes part even if it has no name. So does the pinned one, if the tiles compare with it.
+// The shown design takes part even if it has no name. So does the pinned one, if it competes with that.
 const entrants = () =>
-  kept.tried.filter(one => one.name || one.id === kept.shown?.id || (one.id === kept.pinned && comparison?.overview.since_pinned));
+  kept.tried.filter(
+    ({id, name}, i) => name || id === kept.shown?.id || (id === kept.pinned && comparison?.apart[i] === ''),
+  );
 
 /**
  * A design without a name is called by its letter, and by what distinguishes it if that is short.

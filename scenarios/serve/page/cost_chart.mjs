@@ -3,6 +3,7 @@ import {chart_drawing} from './chart_drawing.mjs';
 
 /** @typedef {import('./chart_drawing.mjs').Dot} Dot */
 
+const no_prices = 'This scenario has no prices. The table further down compares it with similar designs.';
 const figures = ['Downtime', 'Quorum loss', 'Throughput']; // The board's columns after the cost.
 
 /** @type {(board: Board, row: BoardRow) => string[][]} */
@@ -18,12 +19,18 @@ function figures_of({columns}, {cells}) {
 
 /** @type {(board: Board, dot: Dot) => unknown[]} */
 function card_of(board, {row, tried, trade}) {
-  const marks = ['node', 'zone', 'region'].map((key, i) => el('span', null, `${capital(board.failures[i])} `, board_chip(row.marks[key])));
+  const marks = ['node', 'zone', 'region'].map((key, i) =>
+    el('span', null, `${capital(board.failures[i])} `, board_chip(row.marks[key])),
+  );
   return [
     verbatim('b', null, tried ? `${tried.letter}: ${tried_name(tried.id)}` : reworded(row.name)),
     row.ruled_out && el('p', {class: 'bad'}, row.remark),
     trade !== '' && verbatim('p', null, tight(trade)),
-    el('dl', null, figures_of(board, row).flatMap(([title, text]) => [el('dt', null, title), el('dd', null, tight(text))])),
+    el(
+      'dl',
+      null,
+      figures_of(board, row).flatMap(([title, text]) => [el('dt', null, title), el('dd', null, tight(text))]),
+    ),
     el('p', {class: 'outcomes'}, marks),
   ];
 }
@@ -35,13 +42,25 @@ function save_chart(survey, column) {
     chart = chart_drawing(survey, {column, width, height, paint});
   if (!chart) return;
   fill(chart, {viewBox: `${-margin} ${-margin} ${width + 2 * margin} ${height + 2 * margin}`}, []);
-  chart.prepend(svg('rect', {x: -margin, y: -margin, width: width + 2 * margin, height: height + 2 * margin, fill: paint('paper')}));
+  chart.prepend(
+    svg('rect', {
+      x: -margin,
+      y: -margin,
+      width: width + 2 * margin,
+      height: height + 2 * margin,
+      fill: paint('paper'),
+    }),
+  );
   save_file('designs.svg', 'image/svg+xml', svg_file_text(chart));
 }
 
 function chart_part() {
   const card = el('div', {class: 'board dot-card', hidden: true, 'aria-hidden': 'true'}),
-    plot = el('div', {class: 'plot', role: 'group', 'aria-label': 'The designs against their cost. Arrow keys go from one to the next, and Enter opens it.'});
+    plot = el('div', {
+      class: 'plot',
+      role: 'group',
+      'aria-label': 'The designs against their cost. Arrow keys go from one to the next, and Enter opens it.',
+    });
   /** @type {Survey | null} */
   let survey = null;
 
@@ -71,7 +90,9 @@ function chart_part() {
     tabindex: !dot.tried || dot.id === kept.shown?.id ? 0 : -1,
     'data-id': dot.id,
     'aria-label': `${dot.tried ? `${dot.tried.letter}:` : 'Try'} ${dot.words}`,
-    'aria-description': `${figures_of(board, dot.row).map(pair => pair.join(' ')).join(', ')}. ${dot.trade}`,
+    'aria-description': `${figures_of(board, dot.row)
+      .map(pair => pair.join(' '))
+      .join(', ')}. ${dot.trade}`,
     onclick: dot.open,
     onkeydown: (/** @type {KeyboardEvent} */ event) => on_key(event, dot),
     // A point that is drawn under a resting pointer must not cover the change that it has just made.
@@ -91,7 +112,15 @@ function chart_part() {
       paint: name => `var(--${name})`,
       attributes: dot => dots.set(dot.id, dot) && attributes_of(board, dot),
     });
-    refill(plot, chart ?? el('p', {class: 'empty'}, `The chart needs a price and the ${figures[kept.plotted - 1].toLowerCase()}, which this design lacks.`));
+    refill(
+      plot,
+      chart ??
+        el(
+          'p',
+          {class: 'empty'},
+          survey.ranges[0].length > 0 ? 'This design has no such figure.' : no_prices,
+        ),
+    );
     // Chromium makes every SVG element with a listener for the focus focusable, so the frame listens.
     plot.onkeyup = (/** @type {KeyboardEvent & {target: SVGElement}} */ {key, target}) => {
       const dot = dots.get(target.dataset.id ?? '');
@@ -107,7 +136,9 @@ function chart_part() {
     keep({plotted});
     draw();
   }
-  const choices = figures.map((title, i) => el('button', {type: 'button', onclick: () => choose(i + 1)}, title));
+  const choices = figures.map((title, i) =>
+    el('button', {type: 'button', onclick: () => choose(i + 1)}, title),
+  );
   plot.addEventListener('focusout', () => (card.hidden = true));
   new ResizeObserver(draw).observe(plot);
   when('surveyed', (/** @type {Survey} */ latest) => {

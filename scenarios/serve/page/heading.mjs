@@ -5,12 +5,24 @@ import {tone_mark} from './tiles.mjs';
 
 /** @param {Design['overview']['verdict']['checks'][number]} check */
 const check_item = ({tone, words, shortfall}) =>
-  el('li', null, tone_mark(tone), el('span', null, expected(capital(words)) + (shortfall && tight(`, missed by ${shortfall}`))));
+  el(
+    'li',
+    null,
+    tone_mark(tone),
+    el('span', null, expected(capital(words)) + (shortfall && tight(`, missed by ${shortfall}`))),
+  );
+
+function show_deciding() {
+  /** @type {HTMLElement | null} */
+  const field = document.querySelector('.deciding :is(input, select)');
+  field?.focus();
+}
 
 function verdict_part() {
   const [line, checks] = [el('summary'), el('ul', {class: 'checks'})],
-    node = el('details', {class: 'judgement'}, line, el('div', null, design_verdict(), checks));
-  when('shown', (/** @type {Design} */ {overview: {verdict, board}}) => {
+    to_settings = action('Go to the settings that decide this', show_deciding, {class: 'link'}),
+    node = el('details', {class: 'judgement'}, line, el('div', null, design_verdict(), checks, to_settings));
+  when('shown', (/** @type {Design} */ {overview: {verdict, board}, controls}) => {
     const warnings = node.querySelectorAll('.alarms li').length,
       tone = {met: 'met', undecided: 'undecided', not_judged: ''}[board.rows[0].verdict] ?? 'missed',
       remark = tone === '' ? 'Choose an availability target to get a verdict.' : verdict.remark;
@@ -20,6 +32,7 @@ function verdict_part() {
       remark !== '' && [' ', el('span', null, expected(remark))],
       warnings > 0 && [' ', el('b', {class: 'count poor'}, `▲ ${counted(warnings, 'warning', 'warnings')}`)],
     );
+    to_settings.hidden = controls.deciding.length === 0;
     refill(checks, verdict.checks.map(check_item));
   });
   return node;
@@ -27,7 +40,9 @@ function verdict_part() {
 
 function pinning_part() {
   const [words, errors] = [el('span', {'aria-live': 'polite'}), error_box()],
-    pin = action('Pin this design', () => kept.shown && pin_design(kept.shown.id), {title: 'Compare later changes with this design'}),
+    pin = action('Pin this design', () => kept.shown && pin_design(kept.shown.id), {
+      title: 'Compare later changes with this design',
+    }),
     share = action('Use this load for all', async () => show_errors(errors, await share_load()));
   share.title = 'Gives the pinned design and the named ones the load and the requirements of this one';
   when('shown', () => show_errors(errors));
@@ -38,7 +53,10 @@ function pinning_part() {
       is_pinned = pinned.id === kept.shown?.id;
     const name = `${pinned.letter} (${shortened(short_name(pinned), 40)})`,
       [lead, rest] = is_pinned
-        ? ['Pinned for comparison.', 'Change a field or choose a hollow point in the chart to see what it costs and what it buys.']
+        ? [
+            'Pinned for comparison.',
+            'Change a field or choose a hollow point in the chart to see what it costs and what it buys.',
+          ]
         : since
           ? [`Compared with ${name}:`, since.trade]
           : [`Not compared with ${name},`, `which has ${comparison?.apart[at]}.`];

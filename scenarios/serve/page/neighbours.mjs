@@ -12,12 +12,14 @@ const alternative = (words, counts) => ({
  * Even numbers of replicas tolerate no more failures than the odd ones below them, so they are left out.
  * @param {number} count
  */
-const odd_neighbours = count => [count - 1 - (count % 2), count + 1 + (count % 2)].filter(one => one >= 3 && one <= 7);
+const odd_neighbours = count =>
+  [count - 1 - (count % 2), count + 1 + (count % 2)].filter(one => one >= 3 && one <= 7);
 
 /** @param {Record<string, number | undefined>} counts */
 function other_sizes({brokers = 0, replicas = 0, partitions}) {
   // A cluster without partitions is one group, and each of its servers is a replica.
-  if (!partitions) return odd_neighbours(brokers).map(count => alternative(`${count} brokers`, {brokers: count}));
+  if (!partitions)
+    return odd_neighbours(brokers).map(count => alternative(`${count} brokers`, {brokers: count}));
   const most_doubled = 12,
     twice = {brokers: 2 * brokers, partitions: Math.max(partitions, 2 * brokers)};
   return [
@@ -33,7 +35,10 @@ function other_places({brokers = 0, regions = 1, zones}) {
   const in_regions = regions === 3 || brokers < 3 ? [] : [alternative('3 regions', {regions: 3})];
   if (regions > 1) return [alternative('1 region', {regions: 1, zones: 3}), ...in_regions];
   const counts = [1, 2, 3].filter(count => count !== zones && count <= brokers);
-  return [...counts.map(count => alternative(counted(count, 'zone', 'zones'), {zones: count})), ...in_regions];
+  return [
+    ...counts.map(count => alternative(counted(count, 'zone', 'zones'), {zones: count})),
+    ...in_regions,
+  ];
 }
 
 /**

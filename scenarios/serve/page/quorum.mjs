@@ -20,7 +20,9 @@ const places = () => cluster.places;
  * @param {number} size
  */
 function least_quorum(size) {
-  const members = [...places().quorums[size]].flatMap((holds, set) => (holds === '1' ? set.toString(2).replaceAll('0', '').length : []));
+  const members = [...places().quorums[size]].flatMap((holds, set) =>
+    holds === '1' ? set.toString(2).replaceAll('0', '').length : [],
+  );
   return Math.min(size, ...members);
 }
 
@@ -35,7 +37,13 @@ function loss_of(place) {
   const rank = ({quorum, alive}) => (quorum ? 1000 : 0) + alive.length;
   const worst = states.reduce((least, state, i) => (rank(state) < rank(states[least]) ? i : least), 0),
     size = places().partitions[worst].length;
-  return {states, stopped: states.filter(one => !one.quorum).length, up: states[worst].alive.length, size, needed: least_quorum(size)};
+  return {
+    states,
+    stopped: states.filter(one => !one.quorum).length,
+    up: states[worst].alive.length,
+    size,
+    needed: least_quorum(size),
+  };
 }
 
 /** @param {Level} level */
@@ -57,20 +65,32 @@ const replicas_left = ({up, size}) => `${up} of ${counted(size, replica_noun(), 
 
 /**
  * @param {string} title
+ * @param {Level} level
  * @param {Loss} loss
  */
-function loss_said(title, loss) {
+function loss_said(title, level, loss) {
   const {states, stopped, up, needed} = loss,
     is_one_group = states.length === 1,
-    left = `If ${title} fails, ${is_one_group ? `${replicas_left(loss)} ${up === 1 ? 'is' : 'are'} left` : `a partition keeps ${replicas_left(loss)}`}`;
+    rest = is_one_group
+      ? `${replicas_left(loss)} ${up === 1 ? 'is' : 'are'} left`
+      : `a partition keeps ${replicas_left(loss)}`,
+    left = `If ${title} fails, ${rest}`;
   if (stopped === 0) {
     const moved = states.filter(one => one.moved).length,
-      election = is_one_group ? ', and elects a new leader' : `, and ${counted(moved, 'leader moves', 'leaders move')}`;
+      election = is_one_group
+        ? ', and a new leader is elected'
+        : `, and ${counted(moved, 'leader moves', 'leaders move')}`;
     return `${left}. The quorum of ${needed} holds${moved > 0 ? election : ''}.`;
   }
-  const what = stopped === states.length ? 'the cluster stops' : `${stopped} of ${states.length} partitions ${stopped === 1 ? 'stops' : 'stop'}`;
-  if (up < needed) return `${left}. Writes need ${needed}, so ${what}.`;
-  return `${left}. But ${cluster.places.controllers ? 'the controllers lose their quorum' : 'they form no quorum'}, so ${what}.`;
+  const what =
+    stopped === states.length
+      ? 'the cluster stops'
+      : `${stopped} of ${states.length} partitions ${stopped === 1 ? 'stops' : 'stop'}`;
+  const until =
+    level === 'region' && cluster.places.failover?.carries > 0 ? ' until operators fail over' : '';
+  if (up < needed) return `${left}. Writes need ${needed}, so ${what}${until}.`;
+  const why = cluster.places.controllers ? 'the controllers lose their quorum' : 'they form no quorum';
+  return `${left}. But ${why}, so ${what}${until}.`;
 }
 
 /**
@@ -88,12 +108,18 @@ function layout_said(title_of, marks) {
     const whose = loss.states.length === 1 ? 'The cluster' : 'Each partition',
       {mark, text} = marks[level],
       caveat = mark === null || mark === 'good' ? '' : ` But requests fail for ${tight(text.slice(2))}.`;
-    return `The quorum survives any one ${level}. ${whose} keeps at least ${replicas_left(loss)}, and needs ${loss.needed}.${caveat}`;
+    const margin = `${whose} keeps at least ${replicas_left(loss)}, and needs ${loss.needed}.`;
+    return `The quorum survives any one ${level}. ${margin}${caveat}`;
   }
+  if (places().brokers.length === 1)
+    return 'There is only one broker, so the cluster stops whenever it fails.';
   if (count === 1) return `All brokers are in one ${level}, so the cluster stops when that ${level} fails.`;
   const needs_majority = 2 * loss.needed > loss.size && loss.up < loss.needed && loss.size > 2;
-  const lesson = count === 2 && needs_majority ? ` One of two ${level}s always holds at least half of the ${replica_noun()}s, so you need a third.` : '';
-  return loss_said(title_of(level, place), loss) + lesson;
+  const lesson =
+    count === 2 && needs_majority && !cluster.places.failover
+      ? ` Two ${level}s are not enough, because one always holds at least half of the ${replica_noun()}s.`
+      : '';
+  return loss_said(title_of(level, place), level, loss) + lesson;
 }
 
 export {layout_said, loss_of, loss_said, places, places_at, worst_place};

@@ -29,7 +29,7 @@ function progress_display(words, cancel) {
   };
 }
 
-// Cancels the previous request. Gives {answer}, {errors}, or {cancelled}, which is 'by the user' or 'by another request'.
+// Cancels the previous request. Gives {answer}, {errors}, or {cancelled}, which is the reason, such as 'by the user' or 'by another request'.
 /** @type {(name: string, body: object, words: string) => Promise<Answered<any>>} */
 async function ask(name, body, words) {
   cancel_request();

@@ -5,8 +5,12 @@ import {alternatives_to} from './neighbours.mjs';
 /** @typedef {Pick<Tried, 'id' | 'point' | 'recipe'> & {words: string, fields: string[]}} Neighbour */
 
 const pause_ms = 200, // Another change often follows at once. The best changes wait longer, and so come second.
+  // Neighbours that take longer than this wait until the best changes are known.
+  first_attempt_ms = 2500,
+  second_pause_ms = 1000,
   known_neighbours = recent_answers();
-let timer = 0;
+let timer = 0,
+  slow_design = ''; // The key of the recipe whose first attempt ran out of time.
 /** @type {Survey | null} */
 let latest = null;
 
@@ -16,7 +20,9 @@ let latest = null;
  * @param {Tried[]} others
  */
 function distinct_words({parts}, others) {
-  const changed = Object.keys(parts).filter(field => others.some(other => other.parts[field] !== parts[field]));
+  const changed = Object.keys(parts).filter(field =>
+    others.some(other => other.parts[field] !== parts[field]),
+  );
   /** @type {(field: string) => boolean} */
   const follows = field =>
     (changed.includes('regions') && /^(zones|region\d|rtt)/.test(field)) ||
@@ -42,9 +48,13 @@ function short_name(one) {
  */
 function ranges_of(board, is_complete) {
   const has_same_units = [0, 3].every(i => latest?.board.columns[i].unit === board.columns[i].unit),
-    earlier = !is_complete && has_same_units && latest?.product === kept.shown?.product ? latest?.ranges : null;
+    earlier =
+      !is_complete && has_same_units && latest?.product === kept.shown?.product ? latest?.ranges : null;
   return [0, 1, 2, 3].map(column => {
-    const values = [...board.rows.map(row => row.cells[column].value ?? 0), ...(earlier?.[column] ?? [])].filter(one => one > 0);
+    const values = [
+      ...board.rows.map(row => row.cells[column].value ?? 0),
+      ...(earlier?.[column] ?? []),
+    ].filter(one => one > 0);
     return values.length > 0 ? [Math.min(...values), Math.max(...values)] : [];
   });
 }
@@ -55,7 +65,9 @@ function publish({overview: {board, trades}}, neighbours, is_complete) {
   function rival_of(row) {
     const at = row.point ?? 0,
       tried = kept.tried[at],
-      {id, recipe, words, fields} = tried ? {...tried, words: short_name(tried), fields: undefined} : neighbours[at - kept.tried.length];
+      {id, recipe, words, fields} = tried
+        ? {...tried, words: short_name(tried), fields: undefined}
+        : neighbours[at - kept.tried.length];
     const open = () => open_design({...recipe, fields}, tried ? 'tried' : 'fields');
     return {id, row, tried, words: tried ? words : reworded(words), trade: trades[at], open};
   }
@@ -65,26 +77,46 @@ function publish({overview: {board, trades}}, neighbours, is_complete) {
 }
 
 /**
+ * As ask_design(), but it gives up at a time of performance.now().
+ * @type {(recipe: Recipe, deadline: number) => Promise<Answered<Design>>}
+ */
+async function ask_design_until(recipe, deadline) {
+  const result = ask_design(recipe, 'Trying similar designs'),
+    request = running,
+    alarm = Number.isFinite(deadline)
+      ? setTimeout(() => request?.abort('too slow'), deadline - performance.now())
+      : 0;
+  return result.finally(() => clearTimeout(alarm));
+}
+
+/**
  * An alternative that the product or the place does not allow is left out.
  * @param {Design} design
- * @returns {Promise<Neighbour[] | null>} Null if another request has interrupted the work.
+ * @param {number} deadline
+ * @returns {Promise<{all: Neighbour[], cancelled?: string}>} If it was cancelled, some are missing.
  */
-async function evaluate_neighbours(design) {
+async function evaluate_neighbours(design, deadline) {
   /** @type {Neighbour[]} */
   const all = [];
   for (const {words, changes} of alternatives_to(design)) {
-    if (kept.view !== 'design') return null;
-    const recipe = {...design.recipe, changes: [...design.recipe.changes, ...changes]};
-    /** @type {Answered<Design>} */
-    const {answer, cancelled} = await ask_design(recipe, 'Trying similar designs');
-    if (cancelled === 'by another request') return null;
-    if (cancelled) break;
+    if (kept.view !== 'design') return {all, cancelled: 'by another request'};
+    const recipe = {...design.recipe, changes: [...design.recipe.changes, ...changes]},
+      {answer, cancelled} = await ask_design_until(recipe, deadline);
+    if (cancelled) return {all, cancelled};
     // Only places that hold a replica count, so a design may end up with fewer than it was given.
-    const is_as_asked = answer?.values.some(one => one.name === changes[0].field && one.value === changes[0].value);
+    const is_as_asked = answer?.values.some(
+      one => one.name === changes[0].field && one.value === changes[0].value,
+    );
     if (answer && is_as_asked && !all.some(one => one.id === answer.id))
-      all.push({id: answer.id, point: answer.point, recipe: answer.recipe, words, fields: changes.map(one => one.field)});
+      all.push({
+        id: answer.id,
+        point: answer.point,
+        recipe: answer.recipe,
+        words,
+        fields: changes.map(one => one.field),
+      });
   }
-  return all;
+  return {all};
 }
 
 // It runs only while the page has no other request, and every other request interrupts it.
@@ -93,22 +125,26 @@ async function add_neighbours() {
     compared = comparison;
   if (kept.view !== 'design' || !design || !compared || latest?.is_complete) return;
   if (running || kept.wanted) return survey_soon();
-  const key = recipe_key(design.recipe);
-  /** @type {Neighbour[] | null} */
-  const all = known_neighbours.get(key) ?? (await evaluate_neighbours(design));
-  if (!all) return survey_soon();
-  known_neighbours.set(key, all);
+  const key = recipe_key(design.recipe),
+    deadline = key === slow_design ? Infinity : performance.now() + first_attempt_ms;
+  /** @type {{all: Neighbour[], cancelled?: string}} */
+  const found_now = known_neighbours.get(key) ?? (await evaluate_neighbours(design, deadline));
+  if (found_now.cancelled === 'by another request') return survey_soon();
+  const is_complete = found_now.cancelled !== 'too slow';
+  if (is_complete) known_neighbours.set(key, found_now);
+  else slow_design = key;
   const room = setup.most_tried - kept.tried.length,
-    untried = all.filter(one => !kept.tried.some(other => other.id === one.id)).slice(0, room);
+    untried = found_now.all.filter(one => !kept.tried.some(other => other.id === one.id)).slice(0, room);
   /** @type {Answered<Comparison>} */
   const {answer, cancelled} = untried.length > 0 ? await ask_comparison(untried) : {};
   if (cancelled === 'by another request' || comparison !== compared) return survey_soon();
-  publish(answer ?? compared, answer ? untried : [], true);
+  publish(answer ?? compared, answer ? untried : [], is_complete);
+  if (!is_complete) survey_soon(second_pause_ms);
 }
 
-function survey_soon() {
+function survey_soon(after_ms = pause_ms) {
   clearTimeout(timer);
-  timer = setTimeout(add_neighbours, pause_ms);
+  timer = setTimeout(add_neighbours, after_ms);
 }
 
 when('compared', () => {

@@ -3,10 +3,17 @@
 const main_rows = ['cost', 'availability', 'quorum_loss', 'throughput']; // In the order of the board's columns.
 
 /** @type {Record<string, [string, string]>} */
-const tone_marks = {met: ['✓', 'Met'], undecided: ['?', 'Undecided'], poor: ['▲', 'Poor'], missed: ['✗', 'Not met']};
+const tone_marks = {
+  met: ['✓', 'Met'],
+  undecided: ['?', 'Undecided'],
+  poor: ['▲', 'Poor'],
+  missed: ['✗', 'Not met'],
+};
 
 /** @param {Tone} tone */
-const tone_mark = tone => tone !== '' && el('b', {class: `tone ${tone}`, role: 'img', 'aria-label': tone_marks[tone][1]}, tone_marks[tone][0]);
+const tone_mark = tone =>
+  tone !== '' &&
+  el('b', {class: `tone ${tone}`, role: 'img', 'aria-label': tone_marks[tone][1]}, tone_marks[tone][0]);
 
 /** @param {string} figure */
 function with_small_unit(figure) {
@@ -24,12 +31,21 @@ function words_of_tile({tiles, overview: {board, ratings}}, index) {
     {row} = ratings[index],
     {text, value} = board.rows[0].cells[main_rows.indexOf(row)] ?? {};
   if (!is_number(value)) return tile;
-  if (row === 'cost') return {...tile, label: `${tile.label} a month`, note: tile.note.replace(/^a month,? ?/, '')};
+  if (row === 'cost')
+    return {...tile, label: `${tile.label} a month`, note: tile.note.replace(/^a month,? ?/, '')};
   if (row === 'availability') {
     // Of several clusters, the scorecard has the availability of all together, and the board the worst one.
-    if (found.clusters.length > 1) return {label: 'Downtime a year', figure: `${text} min`, note: `in the worst cluster. ${tile.label}: ${tile.figure}`};
+    if (found.clusters.length > 1)
+      return {
+        label: 'Downtime a year',
+        figure: `${text} min`,
+        note: `in the worst cluster. ${tile.label}: ${tile.figure}`,
+      };
     const {band_low, band_high} = board.rows[0].metrics[board.columns[1].metric],
-      range = is_number(band_low) && is_number(band_high) ? `; range ${rounded(band_low)} to ${rounded(band_high)} min` : '';
+      range =
+        is_number(band_low) && is_number(band_high)
+          ? `; range ${rounded(band_low)} to ${rounded(band_high)} min`
+          : '';
     return {label: 'Downtime a year', figure: `${text} min`, note: tile.figure + range};
   }
   if (row !== 'quorum_loss' || board.columns[2].metric !== 'quorum_loss.infrastructure') return tile;
@@ -42,14 +58,29 @@ function tile_at(design, index) {
   const {row, tone, words} = design.overview.ratings[index],
     {label, figure, note} = words_of_tile(design, index);
   // The note of the throughput names the load. That is its target, unless a requirement asks for more.
-  const status = words && note.includes(words) ? note : words.replace(/ needed$/, note.includes(' needed') ? ' required' : '$&'),
+  const status =
+      words && note.includes(words)
+        ? note
+        : words.replace(/ needed$/, note.includes(' needed') ? ' required' : '$&'),
     node = key_tile(label, with_small_unit(figure), status === note ? '' : note);
-  fill(node, {class: tone || null, 'data-row': row, title: reworded(sentence(design.terms[index].meaning))}, []);
+  fill(
+    node,
+    {class: tone || null, 'data-row': row, title: reworded(sentence(design.terms[index].meaning))},
+    [],
+  );
   const systemic = row === 'availability' && design.overview.board.rows[0].cells[1].systemic;
   if (tone) node.firstElementChild?.append(tone_mark(tone));
   if (status) node.children[1].after(el('dd', {class: 'note target'}, tight(status)));
   if (main_rows.includes(row)) node.children[1].after(el('dd', {class: 'gauge'}));
-  if (systemic) node.append(el('dd', {class: 'note'}, el('i', {class: 'systemic'}), `${rounded(systemic)} min from errors and bugs`));
+  if (systemic)
+    node.append(
+      el(
+        'dd',
+        {class: 'note'},
+        el('i', {class: 'systemic'}),
+        `${rounded(systemic)} min from errors and bugs`,
+      ),
+    );
   node.append(el('dd', {class: 'change'}));
   return node;
 }
@@ -68,8 +99,14 @@ function tiles_part() {
     others = el('dl', {class: 'key-figures tiles further'});
   when('shown', (/** @type {Design} */ design) => {
     const rows = design.overview.ratings.map(one => one.row);
-    refill(main, main_rows.map(row => tile_at(design, rows.indexOf(row))));
-    refill(others, rows.flatMap((row, index) => (main_rows.includes(row) ? [] : tile_at(design, index))));
+    refill(
+      main,
+      main_rows.map(row => tile_at(design, rows.indexOf(row))),
+    );
+    refill(
+      others,
+      rows.flatMap((row, index) => (main_rows.includes(row) ? [] : tile_at(design, index))),
+    );
   });
   when('compared', () => {
     const since = comparison?.overview.since_pinned;
@@ -88,8 +125,15 @@ function tiles_part() {
     main.querySelectorAll('.gauge').forEach((/** @type {HTMLElement} */ node, /** @type {number} */ i) => {
       const cell = shown.row.cells[i],
         {target} = columns[i],
-        most = Math.max(bar_end(board, i), cell.value ?? 0, Math.min(ranges[i][1] ?? 0, 3 * (cell.value ?? 0)));
-      refill(node, board_bar(cell, columns[i], Math.max(most, target !== null && target <= 8 * most ? target : 0)));
+        most = Math.max(
+          bar_end(board, i),
+          cell.value ?? 0,
+          Math.min(ranges[i][1] ?? 0, 3 * (cell.value ?? 0)),
+        );
+      refill(
+        node,
+        board_bar(cell, columns[i], Math.max(most, target !== null && target <= 8 * most ? target : 0)),
+      );
     });
   });
   return {main: el('div', {class: 'board'}, main), others};

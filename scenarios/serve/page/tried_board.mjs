@@ -3,25 +3,46 @@
 /** @param {Tried} one */
 function pin_button({id}) {
   const word = id === kept.pinned ? 'Pinned' : 'Pin';
-  return action(word, () => pin_design(id), {class: `link ${word.toLowerCase()}`, 'data-key': `pin ${id}`, 'aria-label': `${word} ${tried_name(id)}`});
+  return action(word, () => pin_design(id), {
+    class: `link ${word.toLowerCase()}`,
+    'data-key': `pin ${id}`,
+    'aria-label': `${word} ${tried_name(id)}`,
+  });
 }
 
 /** @type {(id: string, name: string, open: () => unknown) => HTMLElement} */
-const opener = (id, name, open) => verbatim('button', {type: 'button', class: 'link label', 'data-key': `open ${id}`, onclick: open}, name);
+const opener = (id, name, open) =>
+  verbatim('button', {type: 'button', class: 'link label', 'data-key': `open ${id}`, onclick: open}, name);
 
 /** @param {Survey} survey */
 function rivals_board({board, rivals}) {
-  // The board's own steps lead from one neighbour to the next. What matters here is the step from the shown design.
+  // The board's own steps lead from one row to the next. Here, each begins at the shown design.
   const node = board_figure({...board, rows: board.rows.map(row => ({...row, step: null}))});
   node.querySelectorAll('tbody').forEach((/** @type {HTMLElement} */ body, /** @type {number} */ i) => {
     const {id, row, tried, trade, open} = rivals[i],
       name = opener(id, tried ? tried_name(id) : reworded(row.name), open);
     body.classList.add(tried ? 'is-tried' : 'neighbour');
     body.classList.toggle('named', id === kept.shown?.id);
-    body.querySelector('.label')?.replaceWith(el('div', null, tried && el('span', {class: 'letter'}, tried.letter), name, tried ? pin_button(tried) : el('small', null, 'not tried')));
+    body
+      .querySelector('.label')
+      ?.replaceWith(
+        el(
+          'div',
+          null,
+          tried && el('span', {class: 'letter'}, tried.letter),
+          name,
+          tried ? pin_button(tried) : el('small', null, 'not tried'),
+        ),
+      );
     if (!trade) return;
     body.querySelector('th')?.setAttribute('rowspan', '2');
-    body.append(el('tr', {class: 'step'}, verbatim('td', {colspan: board.columns.length + board.failures.length}, tight(trade))));
+    body.append(
+      el(
+        'tr',
+        {class: 'step'},
+        verbatim('td', {colspan: board.columns.length + board.failures.length}, tight(trade)),
+      ),
+    );
   });
   return node;
 }
@@ -31,9 +52,18 @@ function apart_list() {
   const items = kept.tried.flatMap(({id, letter, recipe}, i) => {
     const why = comparison?.apart[i],
       name = opener(id, tried_name(id), () => open_design(recipe, 'tried'));
-    return why ? el('li', null, el('span', {class: 'letter'}, letter), el('span', null, name, el('small', null, ` has ${why}`))) : [];
+    return why
+      ? el(
+          'li',
+          null,
+          el('span', {class: 'letter'}, letter),
+          el('span', null, name, el('small', null, ` has ${why}`)),
+        )
+      : [];
   });
-  return items.length > 0 && el('div', {class: 'apart'}, el('h3', null, 'Not comparable with this design'), el('ul', null, items));
+  return (
+    items.length > 0 && el('div', {class: 'apart'}, el('h3', null, 'Not in the chart'), el('ul', null, items))
+  );
 }
 
 function tried_part() {
@@ -50,8 +80,15 @@ function tried_part() {
     el(
       'div',
       {class: 'heading'},
-      el('div', null, el('h2', null, 'What each design gives for its price'), el('p', {class: 'hint'}, 'The sentences compare each design with the shown one.')),
-      action('Forget the others', forget, {title: 'Keeps the shown design, the pinned one, and those with a name'}),
+      el(
+        'div',
+        null,
+        el('h2', null, 'What each design gives for its price'),
+        el('p', {class: 'hint'}, 'The sentences compare each design with the shown one.'),
+      ),
+      action('Forget the others', forget, {
+        title: 'Keeps the shown design, the pinned one, and those with a name',
+      }),
     ),
     body,
   );

@@ -15,7 +15,16 @@ function save_file(name, type, text) {
 function light_paint() {
   const root = document.documentElement,
     shown = root.dataset.theme,
-    names = ['paper', 'ink', 'soft', 'line', 'other', 'works', 'lost', ...[1, 2, 3, 4, 5, 6].map(i => `series-${i}`)];
+    names = [
+      'paper',
+      'ink',
+      'soft',
+      'line',
+      'other',
+      'works',
+      'lost',
+      ...[1, 2, 3, 4, 5, 6].map(i => `series-${i}`),
+    ];
   root.dataset.theme = 'light';
   const style = getComputedStyle(root),
     colours = Object.fromEntries(names.map(name => [name, style.getPropertyValue('--' + name).trim()]));
