@@ -249,6 +249,7 @@ async function own_sites(page, user) {
     ['✓ 1 of 1 requirement met, but requests miss 99.95 %'],
     'the verdict',
   );
+  await shows(page, '.rivals li', /^Try 5 members[\d.]+ min a year$/); // Without prices, a list replaces the chart.
   is(page, await page.locator('.checks li').isVisible(), false, 'the requirements of a closed verdict');
   await check_all_looks(page);
   await user.fill('.sidebar > .fields', {'Availability target': '99.999%'});

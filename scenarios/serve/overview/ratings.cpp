@@ -68,9 +68,13 @@ Rating rating_of(const analysis::Score& score, const analysis::Report& report,
   const std::string target = board_target_words(rating.row, board);
   const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad;
   if (!target.empty()) rating.words = target;
-  // The load is the target of the throughput.
-  if (rating.row == "throughput" && score.value && (is_bad || !target.empty()))
-    rating.tone = std::max(rating.tone, is_bad ? missed : met);
+  // The load is the target of the throughput. The scorecard also objects if a failure leaves too little.
+  const auto needed = board.columns[analysis::board::throughput_column].target;
+  if (rating.row == "throughput" && score.value && needed) {
+    const bool is_short = *score.value < *needed && rating.tone != undecided;
+    rating.tone = std::max(rating.tone, is_short ? missed : is_bad ? poor : met);
+    return rating;
+  }
   if (rating.tone != none && (!is_bad || rating.tone == missed)) return rating;
   rating.words = why_poor(score, board);
   if (is_bad || !rating.words.empty()) rating.tone = poor;

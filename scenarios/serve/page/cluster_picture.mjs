@@ -239,7 +239,7 @@ function interactive_picture(design) {
     refill(
       meter,
       quorum_meter(loss),
-      el('span', {class: 'hint'}, place ? 'Click for the film' : 'Point at a place to lose it'),
+      el('span', {class: 'hint'}, place ? 'Click for the film' : 'Point at a place'),
     );
     refill(story, level && place ? loss_said(place_called(level, place), level, loss) : usual);
   }

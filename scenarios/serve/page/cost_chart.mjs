@@ -3,7 +3,6 @@ import {chart_drawing} from './chart_drawing.mjs';
 
 /** @typedef {import('./chart_drawing.mjs').Dot} Dot */
 
-const no_prices = 'This scenario has no prices. The table further down compares it with similar designs.';
 const figures = ['Downtime', 'Quorum loss', 'Throughput']; // The board's columns after the cost.
 
 /** @type {(board: Board, row: BoardRow) => string[][]} */
@@ -33,6 +32,32 @@ function card_of(board, {row, tried, trade}) {
     ),
     el('p', {class: 'outcomes'}, marks),
   ];
+}
+
+/**
+ * It takes the place of a chart that lacks one of its two figures.
+ * @type {(survey: Survey, column: number) => HTMLElement}
+ */
+function rivals_list({board, rivals, ranges}, column) {
+  const lack = ranges[0].length > 0 ? figures[column - 1].toLowerCase() : 'prices';
+  /** @type {(rival: Rival) => HTMLElement} */
+  const item = ({id, tried, words, row, open}) =>
+    el(
+      'li',
+      {class: id === kept.shown?.id && 'shown'},
+      verbatim(
+        'button',
+        {type: 'button', class: 'link', 'data-id': id, onclick: open},
+        `${tried ? `${tried.letter}:` : 'Try'} ${words}`,
+      ),
+      el('span', null, row.cells[column].value === null ? '–' : tight(figures_of(board, row)[column][1])),
+    );
+  return el(
+    'div',
+    {class: 'rivals'},
+    el('p', {class: 'hint'}, `This scenario has no ${lack}, so there is no chart.`),
+    el('ul', null, rivals.map(item)),
+  );
 }
 
 /** @type {(survey: Survey, column: number) => void} */
@@ -112,15 +137,7 @@ function chart_part() {
       paint: name => `var(--${name})`,
       attributes: dot => dots.set(dot.id, dot) && attributes_of(board, dot),
     });
-    refill(
-      plot,
-      chart ??
-        el(
-          'p',
-          {class: 'empty'},
-          survey.ranges[0].length > 0 ? 'This design has no such figure.' : no_prices,
-        ),
-    );
+    refill(plot, chart ?? rivals_list(survey, kept.plotted));
     // Chromium makes every SVG element with a listener for the focus focusable, so the frame listens.
     plot.onkeyup = (/** @type {KeyboardEvent & {target: SVGElement}} */ {key, target}) => {
       const dot = dots.get(target.dataset.id ?? '');

@@ -55,7 +55,7 @@ function pinning_part() {
       [lead, rest] = is_pinned
         ? [
             'Pinned for comparison.',
-            'Change a field or choose a hollow point in the chart to see what it costs and what it buys.',
+            'Change a field or choose a similar design below to see what it costs and what it buys.',
           ]
         : since
           ? [`Compared with ${name}:`, since.trade]

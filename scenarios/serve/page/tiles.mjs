@@ -30,7 +30,10 @@ function words_of_tile({tiles, overview: {board, ratings}}, index) {
   const tile = tiles[index],
     {row} = ratings[index],
     {text, value} = board.rows[0].cells[main_rows.indexOf(row)] ?? {};
-  if (!is_number(value)) return tile;
+  if (!is_number(value)) {
+    const [figure, ...rest] = tile.figure.split('; ');
+    return {...tile, figure, note: [...rest, tile.note].join(' ')};
+  }
   if (row === 'cost')
     return {...tile, label: `${tile.label} a month`, note: tile.note.replace(/^a month,? ?/, '')};
   if (row === 'availability') {

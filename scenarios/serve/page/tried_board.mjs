@@ -35,14 +35,8 @@ function rivals_board({board, rivals}) {
         ),
       );
     if (!trade) return;
-    body.querySelector('th')?.setAttribute('rowspan', '2');
-    body.append(
-      el(
-        'tr',
-        {class: 'step'},
-        verbatim('td', {colspan: board.columns.length + board.failures.length}, tight(trade)),
-      ),
-    );
+    const colspan = 1 + board.columns.length + board.failures.length;
+    body.append(el('tr', {class: 'step'}, el('td', {colspan}, verbatim('p', null, tight(trade)))));
   });
   return node;
 }

@@ -68,6 +68,7 @@ class Overview(unittest.TestCase):
         for row in ("quorum_loss", "tolerates", "without_zone"):
             self.assertEqual(ratings[row][0], "poor", row)
             self.assertTrue(ratings[row][1], row)
+        self.assertNotEqual(ratings["throughput"][0], "missed", "it sustains its load while everything runs")
         self.assertEqual([row for row, (tone, _) in ratings_of(self.design(ETCD)).items() if tone], ["throughput"])
 
     def test_designs_with_another_load_have_no_differences(self):
