@@ -1,6 +1,6 @@
 // Takes the pictures of the manual: node pictures.mjs FOLDER. pictures.sh writes the pages into that folder, and takes the pictures from it.
 import {finish, launch, open} from './browser.mjs';
-import {open_served, proposed, settled, start_server, surveyed} from './served.mjs';
+import {open_served, proposed, start_server, surveyed, user_of} from './served.mjs';
 
 const folder = process.argv[2],
   browser = await launch();
@@ -30,11 +30,8 @@ await drill.locator('figure').screenshot({path: `${folder}/drill.png`});
 
 // The page of nines serve after a few changes.
 const served = await open_served(browser, `${await start_server()}#from=etcd-three-zones&target=99.99%25`, {width: 1366, height: 768});
-for (const [name, value] of [['Zones in each', '2'], ['Zones in each', '3'], ['Members', '5']]) {
-  await served.getByRole('spinbutton', {name}).fill(value);
-  await served.getByRole('spinbutton', {name}).blur();
-  await settled(served);
-}
+for (const values of [{'Zones in each': '2'}, {'Zones in each': '3'}, {Members: '5'}]) await user_of(served).fill('.sidebar > .fields', values);
+await served.evaluate(() => document.activeElement.blur());
 await surveyed(served);
 await proposed(served);
 await served.screenshot({path: `${folder}/serve.png`});

@@ -137,6 +137,7 @@ function chart_part() {
       paint: name => `var(--${name})`,
       attributes: dot => dots.set(dot.id, dot) && attributes_of(board, dot),
     });
+    saver.hidden = !chart;
     refill(plot, chart ?? rivals_list(survey, kept.plotted));
     // Chromium makes every SVG element with a listener for the focus focusable, so the frame listens.
     plot.onkeyup = (/** @type {KeyboardEvent & {target: SVGElement}} */ {key, target}) => {
@@ -156,6 +157,7 @@ function chart_part() {
   const choices = figures.map((title, i) =>
     el('button', {type: 'button', onclick: () => choose(i + 1)}, title),
   );
+  const saver = action('Save chart', () => survey && save_chart(survey, kept.plotted), {class: 'link'});
   plot.addEventListener('focusout', () => (card.hidden = true));
   new ResizeObserver(draw).observe(plot);
   when('surveyed', (/** @type {Survey} */ latest) => {
@@ -169,7 +171,7 @@ function chart_part() {
       'div',
       {class: 'tools'},
       el('div', {class: 'switch', role: 'group', 'aria-label': 'Figure of the chart'}, choices),
-      action('Save chart', () => survey && save_chart(survey, kept.plotted), {class: 'link'}),
+      saver,
     ),
     el('div', {class: 'holder'}, plot, card),
   );

@@ -31,11 +31,12 @@ function distinct_words({parts}, others) {
 }
 
 /**
- * The first design of a product is named by its size, and each later one by what has changed since.
+ * The first design of the chart is named by its size, and each later one by what has changed since.
  * @param {Tried} one
  */
 function short_name(one) {
-  const [first] = kept.tried.filter(other => other.product === one.product),
+  const rivals = kept.tried.filter((_, i) => comparison?.apart[i] === ''),
+    first = rivals.includes(one) ? rivals[0] : one,
     {brokers, regions, zones} = one.parts,
     size = brokers && `${brokers}, ${parseInt(regions) > 1 ? regions : zones}`;
   return one.name ?? reworded((one === first ? size : distinct_words(one, [first])) || tried_name(one.id));
