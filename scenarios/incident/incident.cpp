@@ -212,6 +212,14 @@ std::vector<IncidentPhase> phases_of(const Played& played) {
   return phases;
 }
 
+// With the default seed, a single Raft group begins with its preferred leader, as in the pictures of a design. Other seeds draw it, so
+// that users can try each one. The active controller of in-sync replicas is always drawn.
+world::Options seeded_world(const Scenario& scenario, const Incident& incident, std::uint64_t seed) {
+  world::Options world = world_of(scenario, incident);
+  world.starts_with_preferred_leader = seed == Simulation{}.seed && !world.clusters[incident.cluster].in_sync;
+  return world;
+}
+
 // The brokers that run just before the phase ends, and the leaders at its end.
 workload::State state_of(const Played& played, const IncidentPhase& phase) {
   workload::State state = workload::healthy(played.deployment);
@@ -232,7 +240,7 @@ Incident default_incident(const Scenario& scenario, std::uint64_t seed, Duration
   incident.name = "default";
   incident.length = length;
   incident.load = default_load(scenario.clusters[incident.cluster]);
-  const world::Options world = world_of(scenario, incident);
+  const world::Options world = seeded_world(scenario, incident, seed);
   const BrokerId leader = leader_before(world, incident.cluster, length / 3, seed);
   const topology::Node& node = world.topology.nodes[world.brokers[leader.index()].node.index()];
   std::set<std::uint32_t> zones;
@@ -301,7 +309,7 @@ tl::expected<Played, NotPlayed> play(const Scenario& scenario, const Incident& i
   Played played;
   played.incident = incident;
   played.seed = seed;
-  played.world = world_of(scenario, incident);
+  played.world = seeded_world(scenario, incident, seed);
   block_hopeless_starts(scenario.clusters[incident.cluster], played);
   try {
     put_leaders(played, interrupted);

@@ -43,6 +43,18 @@ TEST(Rebalancing, ABalancedStartAlsoHoldsForProductsThatNeverRebalance) {
   for (std::uint64_t seed = 0; seed < 10; ++seed) EXPECT_EQ(balanced(Stage(options, seed)), 3);
 }
 
+TEST(Rebalancing, ASingleGroupBeginsWithItsPreferredLeaderOnlyOnRequest) {
+  Options options = three(raft::Rebalance::none, {});
+  options.clusters.front().profile.priority_election = false;
+  options.clusters.front().partitions.resize(1);
+  options.starts_balanced = true;
+  int by_chance = 0;
+  for (std::uint64_t seed = 0; seed < 30; ++seed) by_chance += balanced(Stage(options, seed));
+  EXPECT_LT(by_chance, 25);
+  options.starts_with_preferred_leader = true;
+  for (std::uint64_t seed = 0; seed < 30; ++seed) EXPECT_EQ(balanced(Stage(options, seed)), 1);
+}
+
 // A broker is stopped for a minute: its partition is led by another one until people rebalance.
 TEST(Rebalancing, LeadershipGoesBackAfterPlannedWork) {
   for (const raft::Rebalance how : {raft::Rebalance::step_down, raft::Rebalance::transfer, raft::Rebalance::none}) {

@@ -12,7 +12,7 @@ ROOT = HERE.parents[2]
 HEADER = ["| slow member | delay, ms | failed puts | normal after, s | p50, ms | p99, ms | new leader |",
           "|---" * 7 + "|"]
 # README.md and the manual state these.
-KNOWN_DIFFERENCES = {("leader", 1600), ("leader", 2000), ("leader", 3000), ("follower", 1600), ("follower", 2000)}
+KNOWN_DIFFERENCES = {("leader", 1600), ("leader", 2000), ("leader", 3000), ("follower", 1600)}
 
 
 def main() -> None:
