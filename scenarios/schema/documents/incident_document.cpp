@@ -27,6 +27,7 @@ Fields<ScriptDocument> Table<ScriptDocument>::fields() {
           "processes 'gateway/0', or those in a region 'secondaryStorage/eu-west-2'. They can cut the link [gateway/0, broker-1]. In an incident, "
           "'leader' is the broker that leads "
           "the first partition at that time, or its node, zone or region if the failure mode hits one. 'follower' is one of its followers. "
+          "'leader/node', 'leader/zone' and 'leader/region' name its place for any fault. "
           "A one-way cut such as [leader, follower] drops what the first sends to the second."),
       optional_field<PositiveTime, &ScriptDocument::lasts>("for", "How long the fault lasts. Default: for good."),
       optional_field<PositiveTime, &ScriptDocument::extra_delay>(

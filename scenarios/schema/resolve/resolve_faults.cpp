@@ -66,7 +66,14 @@ Element find_element(std::string_view name, const Scenario& scenario) {
   return {};
 }
 
-bool is_role(std::string_view name) { return name == "leader" || name == "follower"; }
+// The scope that `leader/node`, `leader/zone` or `leader/region` names.
+std::optional<failure::Scope> scope_of_leader(std::string_view name) {
+  for (const failure::Scope scope : {failure::Scope::node, failure::Scope::zone, failure::Scope::region})
+    if (name == std::string("leader/") + Enum<failure::Scope>::word(scope)) return scope;
+  return std::nullopt;
+}
+
+bool is_role(std::string_view name) { return name == "leader" || name == "follower" || scope_of_leader(name); }
 
 // What `on: leader` or `on: follower` stands for: its place that has the scope of the failure mode, or else the broker itself.
 Element role_element(std::string_view role, const std::string& fault, const std::vector<failure::Mode>& modes, const FaultCatalog* catalog) {
@@ -76,7 +83,8 @@ Element role_element(std::string_view role, const std::string& fault, const std:
       if (mode.name == fault) scope = mode.scope;
   if (scope == failure::Scope::zone_pair) scope = failure::Scope::zone;
   if (scope == failure::Scope::region_pair) scope = failure::Scope::region;
-  const auto& places = role == "leader" ? leader_places : follower_places;
+  scope = scope_of_leader(role).value_or(scope);
+  const auto& places = role == "follower" ? follower_places : leader_places;
   auto place = std::ranges::find(places, scope, &LeaderPlace::scope);
   if (place == places.end()) place = places.begin();
   return {std::string(place->name), place->scope};

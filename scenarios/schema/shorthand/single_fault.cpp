@@ -58,6 +58,14 @@ Result<std::vector<std::string>> usual_place(const std::string& name, const Scen
   return names;
 }
 
+// Such a fault hits one place and never lies between two, so two places get one each.
+bool hits_each_place(const std::string& name, const Scenario& scenario, const Catalogs& catalogs) {
+  using enum failure::Scope;
+  const failure::Mode* mode = mode_called(name, scenario, catalogs);
+  if (mode == nullptr) return name == "stop" || name == "planned-stop" || name == "pause";
+  return mode->scope == broker || mode->scope == node || mode->scope == zone || mode->scope == region;
+}
+
 }  // namespace
 
 Result<Incident> incident_of(const SingleFault& fault, std::optional<Duration> length, const Scenario& scenario, const Catalogs& catalogs, Errors& warnings) {
@@ -69,10 +77,13 @@ Result<Incident> incident_of(const SingleFault& fault, std::optional<Duration> l
                         .lasts = {fault.lasts.value_or(std::min<Duration>(5min, third)), of_mode, true, true},
                         .fault = {fault.mode, of_mode, true, true},
                         .on = {{}, of_place, true, true}};
-  for (const std::string& name : *on) script.on.value.push_back({name, of_place, true, true});
   IncidentDocument document;
   document.name = {fault.mode, of_mode, true, true};
-  document.script = {std::move(script)};
+  for (const std::string& name : *on) {
+    if (document.script.empty() || hits_each_place(fault.mode, scenario, catalogs)) document.script.push_back(script);
+    document.script.back().on.value.push_back({name, of_place, true, true});
+  }
+  if (document.script.empty()) document.script.push_back(script);
   Scenario with_it = scenario;
   Context context;
   resolve_incidents({document}, catalogs, with_it, context);
