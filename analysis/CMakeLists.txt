@@ -16,7 +16,7 @@ nines_link_for_users(analysis_exact analysis_chain)
 
 # The program contains the pages that show answers in a browser.
 set(pages ${CMAKE_CURRENT_SOURCE_DIR}/report/page)
-file(GLOB page_parts CONFIGURE_DEPENDS ${pages}/*/*.html ${pages}/*/*.css ${pages}/*/*.js)
+file(GLOB page_parts CONFIGURE_DEPENDS ${pages}/*/*.html ${pages}/*/*.css ${pages}/*/*.js ${pages}/*/*.mjs)
 set(pages_code ${CMAKE_CURRENT_BINARY_DIR}/pages.cpp)
 add_custom_command(
   OUTPUT ${pages_code}

@@ -54,7 +54,8 @@ add_custom_command(
 
 # The program contains the page of `nines serve`, which uses the scripts of the report.
 set(report_pages ${PROJECT_SOURCE_DIR}/analysis/report/page)
-file(GLOB served_parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/serve/*page/* ${report_pages}/*/*.html ${report_pages}/*/*.css ${report_pages}/*/*.js)
+file(GLOB served_parts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/serve/*page/* ${report_pages}/*/*.html ${report_pages}/*/*.css ${report_pages}/*/*.js
+     ${report_pages}/*/*.mjs)
 if(EMSCRIPTEN)
   include(web/page.cmake)
   return()

@@ -73,4 +73,8 @@ std::string command_line(const char* command, const std::string& operand, const 
   return line;
 }
 
+std::string command_line(const char* command, const std::string& one, const std::string& other, const std::vector<Setting>& settings) {
+  return command_line((command + (' ' + quoted(one))).c_str(), other, settings);
+}
+
 }  // namespace nines::scenarios

@@ -20,5 +20,6 @@ Exit check_sections(const std::vector<std::string>& asked, const std::vector<std
 
 // "nines explain mine.yaml --set cluster.brokers=5", quoted for a shell if necessary.
 std::string command_line(const char* command, const std::string& operand, const std::vector<Setting>& settings = {});
+std::string command_line(const char* command, const std::string& one, const std::string& other, const std::vector<Setting>& settings);
 
 }  // namespace nines::scenarios

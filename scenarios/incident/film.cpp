@@ -11,6 +11,8 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/film_cut.hpp"
 #include "scenarios/incident/film_of_record.hpp"
+#include "scenarios/incident/film_states.hpp"
+#include "scenarios/incident/incident_answer.hpp"
 #include "scenarios/incident/incident_members.hpp"
 #include "scenarios/incident/incident_outages.hpp"
 #include "scenarios/incident/incident_people.hpp"
@@ -78,6 +80,11 @@ class Cutter {
     add_events(std::move(captions));
     add_spans();
     thin_messages();
+    film_.counts_in_sync = world_.clusters[played_.incident.cluster].in_sync.has_value();
+    film_.quorums = film_quorums(played_, first_broker_);
+    add_state_captions(played_, cluster_, film_);
+    film_.faults = played_.faults;
+    film_.result = incident_result(played_, cluster_, shown_.exists() ? RecoveryEnd::writable : RecoveryEnd::normal_latency);
     return std::move(film_);
   }
 
@@ -114,11 +121,19 @@ class Cutter {
       const auto place = [&](std::map<std::size_t, int>& known, std::size_t index, const std::string& name, int in) {
         const auto [found, is_new] = known.emplace(index, static_cast<int>(film_.places.size()));
         if (is_new) film_.places.push_back({name.substr(name.find_last_of('/') + 1), in < 0, in});
+        if (is_new) add_faults_of(name, found->second);
         return found->second;
       };
       const int in = place(regions, zone.region.index(), region.name, -1);
       film_.brokers.push_back({"broker " + std::to_string(b), place(zones, node.zone.index(), zone.name, in)});
     }
+    std::ranges::stable_sort(film_.place_faults, {}, &Film::PlaceFault::at);
+  }
+
+  void add_faults_of(const std::string& name, int place) {
+    for (const failure::ScriptedFault& fault : played_.incident.script)
+      if (fault.on == std::vector{name} && fault.at < film_.length)
+        film_.place_faults.push_back({Instant{std::max(fault.at, Duration{0})}, Instant{std::min(fault.at + fault.duration, film_.length)}, place});
   }
 
   // "3 brokers in 3 zones, 3 partitions, 3 replicas"
@@ -248,6 +263,8 @@ class Cutter {
       const auto [of_one, of_several] = all_are_stuck ? words.without_quorum : words.with_quorum;
       if (lost.empty())
         why += is_down(fault.from - 1ns, fault.from + 1ns) ? "No other partition loses its leader." : "Every partition still has a leader.";
+      else if (std::ranges::any_of(outages_, [&](const world::Outage& one) { return one.start == fault.from && one.phase == world::Phase::full_disk; }))
+        why += lost.with_verb(" rejects all commands.", " reject all commands.");
       else
         why += lost.with_verb(of_one, of_several);
       if (!stuck.empty() && !all_are_stuck) why += ' ' + stuck.with_verb(" has", " have") + " no quorum left and must wait until a broker returns.";
@@ -327,7 +344,7 @@ class Cutter {
   // Commands can fail although every partition has a leader, which no caption about a partition shows. A period that ends with the outage
   // of its partitions needs no caption of its own.
   void add_failing_commands() {
-    for (const OutageStatement& outage : failure_statements(played_, cluster_)) {
+    for (const OutageStatement& outage : failures_to_caption(played_, cluster_)) {
       Instant at = outage.from;
       for (const world::Outage& down : outages_)
         if (down.start <= at + 1s) at = std::max(at, down.end);
@@ -429,8 +446,14 @@ Film film_of(const Scenario& scenario, const Played& played) {
   const failure::Change first = faults.next(Instant{});
   Moment moment{std::move(world), std::move(faults), first, Instant{}};
   Film film = cut(scenario, played, moment);
-  if (played.faults.size() > 1) film.title += ", and " + analysis::counted(played.faults.size() - 1, "more faults");
-  if (!played.incident.name.empty() && played.incident.name != "default") film.subtitle += "; incident " + played.incident.name;
+  film.answer = answer_of(played, scenario);
+  if (played.faults.size() == 2 && played.faults[0].from == played.faults[1].from)
+    film.title += " and " + played.faults[1].short_what;
+  else if (played.faults.size() > 1)
+    film.title += ", and " + analysis::counted(played.faults.size() - 1, "more faults");
+  const std::string& name = played.incident.name;
+  const bool is_named_by_fault = !played.incident.script.empty() && played.incident.script.front().mode == name;  // The title says that.
+  if (!name.empty() && name != "default" && !is_named_by_fault) film.subtitle += "; incident " + name;
   const std::uint64_t history = moment.world.finish(Instant{} + played.incident.length, 0).history;
   SIM_CHECK(history == played.record.history, "the recording of a film has changed what happens");
   return film;

@@ -5,7 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/short_answer.hpp"
 #include "scenarios/incident/incident.hpp"
+#include "scenarios/incident/incident_result.hpp"
 #include "sim/base/time.hpp"
 
 namespace nines::scenarios {
@@ -77,6 +79,18 @@ struct Film {
     Instant at{}, until{};
     Kind kind = Kind::failover;
   };
+  // The replicas of a group, from `at` until the group's next row.
+  struct Quorum {
+    Instant at{};
+    int partition = 0;  // From 1. 0: the controllers, which choose the leaders of partitions with in-sync replicas.
+    int up = 0, of = 0, needed = 0;
+    bool is_lost = false;  // The simulation counts a loss of the quorum. It may do so while enough are up, such as if their disks hang.
+  };
+  // A fault of a whole zone or region.
+  struct PlaceFault {
+    Instant at{}, until{};
+    int place = 0;
+  };
 
   std::string title, cluster;
   int partition = 1;  // The partition whose captions are shown first.
@@ -94,6 +108,12 @@ struct Film {
   std::vector<Span> spans{};
   std::string broker_noun = "broker", partition_noun = "partition";  // The page puts them into all texts.
   bool has_own_sites = false;                                        // The page then also says "site" and "hall".
+  std::vector<Quorum> quorums{};
+  bool counts_in_sync = false;          // Quorum::up of a partition counts its working in-sync replicas.
+  std::vector<IncidentFault> faults{};  // They may begin before the film and end after it.
+  std::vector<PlaceFault> place_faults{};
+  IncidentResult result{};
+  analysis::ShortAnswer answer{};  // What the terminal says. The film of a replay has none.
 };
 
 // Simulates the brokers of the incident again, event by event. They do the same as in `played`; the fingerprints are compared.
@@ -101,5 +121,7 @@ Film film_of(const Scenario& scenario, const Played& played);
 
 std::string json(const Film& film);  // Columns, and whole microseconds.
 std::string html(const Film& film);  // One page that opens offline.
+// The same for two films of equal length, which play on one clock. `notes` are sentences on how to compare them.
+std::string html(const Film& one, const Film& other, const std::vector<std::string>& notes);
 
 }  // namespace nines::scenarios

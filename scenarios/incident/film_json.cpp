@@ -1,3 +1,5 @@
+#include <algorithm>
+#include <array>
 #include <string_view>
 
 #include <fmt/compile.h>
@@ -5,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "analysis/report/page.hpp"
+#include "analysis/report/words.hpp"
 #include "scenarios/incident/film.hpp"
 #include "analysis/report/cluster_lines.hpp"
 
@@ -58,6 +61,57 @@ class Writer {
   std::string out_ = "{";
   bool first_ = true;
 };
+
+void write_figure(const char* name, const IncidentResult::Figure& figure, Writer& out) {
+  out.open(name);
+  out.raw("value", figure.value ? fmt::format("{}", *figure.value).c_str() : "null");
+  out.text("text", figure.text);
+  out.text("label", figure.label);
+  out.text("note", figure.note);
+  out.close();
+}
+
+void write_result(const Film& film, Writer& out) {
+  constexpr std::array outcomes{"recovers", "slowly", "stays_down", "unknown"};
+  out.open("result");
+  out.text("outcome", outcomes.at(static_cast<std::size_t>(film.result.outcome)));
+  out.text("verdict", film.result.verdict);
+  write_figure("failed", film.result.failed, out);
+  write_figure("stopped", film.result.stopped, out);
+  write_figure("recovery", film.result.recovery, out);
+  out.column("alarms", film.answer.alarms, [](const std::string& alarm) { return alarm; });
+  out.close();
+  out.open("answer");
+  out.column("label", film.answer.lines, [](const analysis::AnswerLine& line) { return line.figure; });
+  out.column("words", film.answer.lines, [](const analysis::AnswerLine& line) { return line.words; });
+  out.close();
+}
+
+void write_states(const Film& film, Writer& out) {
+  const Instant end = Instant{} + film.length;
+  out.open("faults");
+  out.column("at", film.faults, [](const IncidentFault& f) { return micros(std::max(f.from, Instant{})); });
+  out.column("until", film.faults, [&](const IncidentFault& f) { return micros(std::clamp(f.to, Instant{}, end)); });
+  out.column("label", film.faults, [](const IncidentFault& f) { return f.short_label; });
+  out.column("lasts", film.faults, [&](const IncidentFault& f) {
+    return f.from >= Instant{} && f.to < end ? analysis::exact_time_said(seconds(f.to - f.from)) : std::string();
+  });
+  out.close();
+  out.open("place_faults");
+  out.column("at", film.place_faults, [](const Film::PlaceFault& f) { return micros(f.at); });
+  out.column("until", film.place_faults, [](const Film::PlaceFault& f) { return micros(f.until); });
+  out.column("place", film.place_faults, [](const Film::PlaceFault& f) { return f.place; });
+  out.close();
+  out.text("counted", film.counts_in_sync ? "in sync" : "up");
+  out.open("quorums");
+  out.column("at", film.quorums, [](const Film::Quorum& q) { return micros(q.at); });
+  out.column("partition", film.quorums, [](const Film::Quorum& q) { return q.partition; });
+  out.column("up", film.quorums, [](const Film::Quorum& q) { return q.up; });
+  out.column("of", film.quorums, [](const Film::Quorum& q) { return q.of; });
+  out.column("needed", film.quorums, [](const Film::Quorum& q) { return q.needed; });
+  out.column("lost", film.quorums, [](const Film::Quorum& q) { return q.is_lost; });
+  out.close();
+}
 
 }  // namespace
 
@@ -133,9 +187,19 @@ std::string json(const Film& film) {
   out.column("until", film.spans, [](const Film::Span& s) { return micros(s.until); });
   out.column("kind", film.spans, [](const Film::Span& s) { return s.kind; });
   out.close();
+  write_states(film, out);
+  write_result(film, out);
   return out.finish();
 }
 
 std::string html(const Film& film) { return analysis::page("film", json(film)); }
+
+std::string html(const Film& one, const Film& other, const std::vector<std::string>& notes) {
+  Writer out;
+  out.text("format", "nines-films/1");
+  out.column("notes", notes, [](const std::string& note) { return note; });
+  out.raw("films", ('[' + json(one) + ",\n" + json(other) + ']').c_str());
+  return analysis::page("film", out.finish());
+}
 
 }  // namespace nines::scenarios

@@ -17,6 +17,7 @@
 #include "scenarios/incident/incident_outages.hpp"
 #include "scenarios/incident/incident_people.hpp"
 #include "scenarios/incident/incident_picture.hpp"
+#include "scenarios/incident/incident_result.hpp"
 #include "scenarios/incident/incident_sickness.hpp"
 #include "scenarios/incident/incident_starts.hpp"
 #include "scenarios/schema/client_remedies.hpp"
@@ -29,53 +30,13 @@ namespace {
 
 constexpr std::size_t most_named = 2;  // The number of faults that are described; the others are counted.
 
-// Formats a share: "98.6 %". It is "100 %" only if nothing is missing.
-std::string percent(std::uint64_t part, std::uint64_t whole) {
-  const double share = 100 * static_cast<double>(part) / static_cast<double>(whole);
-  return part == whole ? "100 %" : share > 99.9 ? "> 99.9 %" : analysis::fixed(share, 1) + " %";
-}
-
-// The fault whose recovery the answer describes: the last one before the longest outage, or the first one if there is no outage.
-std::size_t deciding_fault(const Played& played, const std::vector<OutageStatement>& outages) {
-  constexpr Duration blur = 1s;  // An outage is known to within an interval of the timeline, which may begin before the fault.
-  std::size_t found = 0;
-  for (std::size_t f = 0; !outages.empty() && f < played.faults.size(); ++f)
-    if (played.faults[f].from < outages.front().from + blur) found = f;
-  return found;
-}
-
-// When latency and errors are normal again after a fault has begun.
-std::string recovery_words(const Played& played, const IncidentFault& fault, const std::vector<OutageStatement>& outages) {
-  constexpr Duration finest_interval = 100ms;
-  const Instant end = Instant{} + played.incident.length;
-  // An outage may begin long after its fault, such as that of a disk that fills.
-  const Instant not_before = outages.empty() ? fault.from : std::max(fault.from, outages.front().from);
-  const std::optional<Instant> normal = normal_after(played, not_before);
-  if (!normal) {
-    constexpr Duration enough_to_tell = 10s;
-    const bool can_tell = end - (fault.to < end ? fault.to : fault.from) >= enough_to_tell;
-    return can_tell ? "not back to normal by the end" : "the incident ends too soon after the fault to tell";
-  }
-  if (*normal <= not_before + finest_interval) {
-    if (outages.empty()) return "not needed: latency and errors stay normal";
-    return "the outage ends after " + analysis::time_said(seconds(outages.front().length())) + "; nine of ten commands do not notice it";
-  }
-  if (*normal < fault.to) return "latency and errors are normal again after " + analysis::time_said(seconds(*normal - fault.from));
-  Instant over = fault.to;  // An earlier fault may outlast this one.
-  for (const IncidentFault& other : played.faults)
-    if (other.from < fault.from && other.to <= *normal) over = std::max(over, other.to);
-  if (over > fault.to) return "normal again " + analysis::time_said(seconds(*normal - over)) + " after the faults end";
-  return "normal only " + (*normal > fault.to ? analysis::time_said(seconds(*normal - fault.to)) + " after" : "from") + " the end of the fault";
-}
-
-void add_latency(const Played& played, const std::vector<OutageStatement>& outages, analysis::ShortAnswer& answer) {
+void add_latency(const Played& played, const IncidentResult& result, analysis::ShortAnswer& answer) {
   const workload::Timeline& timeline = played.timeline;
   if (timeline.latency.count() == 0) return;
   const std::optional<Duration> usual = usual_latency(played);
   answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) +
                                          (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
-  if (usual && !played.faults.empty())
-    answer.lines.push_back({"Recovery", recovery_words(played, played.faults[deciding_fault(played, outages)], outages)});
+  if (!result.recovery_words.empty()) answer.lines.push_back({"Recovery", result.recovery_words});
 }
 
 std::string outage_words(const std::vector<OutageStatement>& outages) {
@@ -83,6 +44,13 @@ std::string outage_words(const std::vector<OutageStatement>& outages) {
   for (const OutageStatement& outage : outages)
     words += (words.empty() ? "" : "; ") + outage.words + (outage.why.empty() ? "" : ", because " + outage.why);
   return words.empty() ? "none of a second or more" : words;
+}
+
+// The longest outage of a partition, unless the line about the outage names it.
+void add_stop(const IncidentResult& result, const std::vector<OutageStatement>& outages, analysis::ShortAnswer& answer) {
+  if (result.stopped.value.value_or(0) <= 0 || std::ranges::count(outages, OutageStatement::About::partitions, &OutageStatement::about) > 0) return;
+  const IncidentResult::Figure& stopped = result.stopped;
+  answer.lines.push_back({"Stopped", stopped.text + ' ' + stopped.label + (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
 }
 
 // Adds a line about acknowledged data that is lost.
@@ -196,7 +164,6 @@ std::string fault_line(const IncidentFault& fault) {
 
 analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) {
   const auto& all = played.timeline.total;
-  const std::string commands = command_words(scenario.clusters[played.incident.cluster]);
   analysis::ShortAnswer answer;
   for (std::size_t f = 0; f < std::min(most_named, played.faults.size()); ++f)
     answer.sentences.push_back(analysis::plain(fault_line(played.faults[f])));
@@ -212,7 +179,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.sentences.emplace_back("Nobody sends a command.");
     return answer;
   }
-  answer.lines.push_back({"Completed", percent(all.completed, all.offered) + " of " + analysis::counted(all.offered, commands)});
+  answer.lines.push_back({"Completed", completed_words(played, scenario.clusters[played.incident.cluster])});
   const Gap gap = longest_gap(played.timeline);
   if (all.rejected_in_all() > 0) answer.lines.push_back({"Rejected", rejected_words(played, gap)});
   std::vector<std::string> errors;
@@ -225,6 +192,8 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.alarms.emplace_back("Nothing is completed.");
   else
     answer.lines.push_back({"Outage", outage_words(outages)});
+  const IncidentResult result = incident_result(played, scenario.clusters[played.incident.cluster]);
+  add_stop(result, outages, answer);
   if (std::string causes = other_causes(played, outages); !causes.empty()) {
     const bool has_one = std::ranges::any_of(outages, [](const OutageStatement& outage) { return !outage.why.empty(); });
     answer.lines.push_back({has_one ? "Other causes" : "Cause", std::move(causes)});
@@ -235,7 +204,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
   if (auto start = longest_start_words(played)) answer.lines.push_back({"Start", std::move(*start)});
   add_lost_data(played, answer);
-  add_latency(played, outages, answer);
+  add_latency(played, result, answer);
   add_lost_writer(played, answer);
   add_exports(played, answer);
   add_capabilities(played, answer);

@@ -187,11 +187,14 @@ Result<Film> replay(const Scenario& scenario, const OutageKey& outage, const std
   played.incident.script = script.finish(end);
   workload::Load& load = played.incident.load;
   load = default_load(scenario.clusters[played.incident.cluster]);
-  for (workload::Load::Step& step : load.rates) step.per_s = std::min(step.per_s, most_sampled_commands / seconds(played.incident.length));
+  const double sampled_per_s = most_sampled_commands / seconds(played.incident.length);
+  const bool is_sample = std::ranges::any_of(load.rates, [&](const workload::Load::Step& step) { return step.per_s > sampled_per_s; });
+  for (workload::Load::Step& step : load.rates) step.per_s = std::min(step.per_s, sampled_per_s);
   auto complete = with_commands(scenario, std::move(played), interrupted);
   if (!complete)
     return fail(Place{}, complete.error().cause == NotPlayed::Cause::interrupted ? "interrupted: nothing is written" : complete.error().why);
   Film film = cut(scenario, *complete, moment, PartitionId{outage.partition});
+  if (is_sample) film.result.failed.label += " in a sample";
   film.title = 'P' + partition_name(scenario, outage.partition).substr(1) + " is down for " + analysis::human_time(seconds(outage.end - outage.start), 2);
   film.subtitle += "; an outage after " + analysis::human_time(seconds(outage.start), 3) + " of replication " + std::to_string(outage.replication);
   SIM_CHECK(moment.world.finish(end, 0).history == record.history, "the recording of a film has changed what happens");

@@ -13,6 +13,7 @@
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/incident/incident_answer.hpp"
 #include "scenarios/incident/incident_causes.hpp"
+#include "scenarios/incident/incident_pair.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/shorthand/single_fault.hpp"
@@ -25,6 +26,10 @@ constexpr std::size_t most_of_a_group = 40;
 constexpr Duration longest_fault = 1h;
 constexpr int assumed_per_s = 10;  // For a design without a load.
 constexpr const char* assumed_rate_option = " --rate 10/s";
+// With this seed, an incident begins with the leaders that the picture of a design shows.
+constexpr std::uint64_t film_seed = Simulation{}.seed;
+
+std::string seed_option(const Scenario& scenario) { return scenario.simulation.seed == film_seed ? "" : fmt::format(" --seed {}", film_seed); }
 
 void add_breakable(Breakable one, std::vector<Breakable>& group) {
   const auto is_it = [&](const Breakable& other) { return other.on == one.on; };
@@ -62,27 +67,40 @@ std::optional<OutageStatement> outage_at(const Played& played, const Cluster& cl
   return std::nullopt;
 }
 
-// Plays the incident again with more time while its outage is not over.
-Result<Played> played_to_recovery(const Scenario& scenario, Incident incident) {
-  auto played = play(scenario, incident, scenario.simulation.seed);
+Result<Played> played_once(const Scenario& scenario, const Incident& incident) {
+  auto played = play(scenario, incident, film_seed);
   if (!played) return fail(Place{}, played.error().why);
-  for (const Duration more : {9min, 49min}) {
-    if (!outage_at(*played, scenario.clusters.front(), Instant{} + incident.length)) break;
-    incident.length += more;
-    auto longer = play(scenario, incident, scenario.simulation.seed);
-    if (!longer) break;
-    played = std::move(longer);
-  }
   return std::move(*played);
 }
 
-Result<Played> played_fault(const Source& source, const Breakable& place, Duration lasts) {
+// Plays the incident again with more time while its outage is not over.
+Result<Played> played_to_recovery(const Scenario& scenario, Incident incident) {
+  auto played = played_once(scenario, incident);
+  if (!played) return played;
+  for (const Duration more : {9min, 49min}) {
+    if (!outage_at(*played, scenario.clusters.front(), Instant{} + incident.length)) break;
+    incident.length += more;
+    auto longer = played_once(scenario, incident);
+    if (!longer) break;
+    played = std::move(longer);
+  }
+  return played;
+}
+
+Result<Incident> incident_of_place(const Source& source, const Breakable& place, Duration lasts) {
   const Duration length = std::max<Duration>(3min, lasts + 2min);
   Errors warnings;
   auto incident = incident_of({.mode = place.effect, .on = place.on, .lasts = lasts}, length, source.scenario(), source.catalogs(), warnings);
+  if (incident) incident->length = length;
+  return incident;
+}
+
+bool lacks_load(const Incident& incident) { return incident.load.rates.empty() && incident.load.kind != workload::Load::Kind::closed; }
+
+Result<Played> played_fault(const Source& source, const Breakable& place, Duration lasts) {
+  auto incident = incident_of_place(source, place, lasts);
   if (!incident) return fail(incident.error());
-  incident->length = length;
-  if (incident->load.rates.empty()) incident->load.rates = {{Instant{}, assumed_per_s}};
+  if (lacks_load(*incident)) incident->load.rates = {{Instant{}, assumed_per_s}};
   return played_to_recovery(source.scenario(), *incident);
 }
 
@@ -102,7 +120,7 @@ std::vector<std::string> breakage_story(const Played& played, const Cluster& clu
 Breakage filmed(const Scenario& scenario, const Played& played, const std::string& options) {
   return {.film = html(film_of(scenario, played)),
           .answer = answer_of(played, scenario),
-          .command = fmt::format("nines incident {} {} -o film.html", design_file, options),
+          .command = fmt::format("nines incident {} {}{} -o film.html", design_file, options, seed_option(scenario)),
           .fault_at = first_fault_of(played.incident),
           .story = breakage_story(played, scenario.clusters[played.incident.cluster])};
 }
@@ -110,11 +128,67 @@ Breakage filmed(const Scenario& scenario, const Played& played, const std::strin
 std::string incident_key(const Incident& incident) { return "incident " + incident.name; }  // No place has a blank in its name.
 
 Result<Breakage> own_breakage(const Scenario& scenario, Incident incident) {
-  const bool lacks_load = incident.load.rates.empty() && incident.load.kind != workload::Load::Kind::closed;
-  if (lacks_load) incident.load.rates = {{Instant{}, assumed_per_s}};
-  const auto played = play(scenario, incident, scenario.simulation.seed);
-  if (!played) return fail(Place{}, played.error().why);
-  return filmed(scenario, *played, "--incident " + incident.name + (lacks_load ? assumed_rate_option : ""));
+  const bool assumes_load = lacks_load(incident);
+  if (assumes_load) incident.load.rates = {{Instant{}, assumed_per_s}};
+  const auto played = played_once(scenario, incident);
+  if (!played) return fail(played.error());
+  return filmed(scenario, *played, "--incident " + incident.name + (assumes_load ? assumed_rate_option : ""));
+}
+
+// The breakable places, and those of the leader, which every design has.
+std::vector<Breakable> filmable_places(const Scenario& scenario, const world::Options& world) {
+  using enum analysis::LossKind;
+  std::vector<Breakable> all = breakables_of(scenario, world);
+  for (const auto& [name, kind] :
+       {std::pair{"leader", broker}, {"leader/node", node}, {"leader/zone", zone}, {"leader/region", region}, {"leader,follower", broker}})
+    all.push_back({"Leader", name, "stop", name, kind});
+  return all;
+}
+
+std::string fault_options(const Breakable& place, Duration lasts, Duration length) {
+  return fmt::format("--fault {} --on {} --for {}s --length {}s", place.effect, place.on, lasts / 1s, length / 1s);
+}
+
+// The place `on` in one of two designs, and how long a fault there must last for its recovery.
+Result<std::pair<Breakable, Duration>> shared_place(const NamedSource& one, const std::string& on) {
+  const Evaluation design = Evaluator().evaluate(*one.source);
+  const std::vector<Breakable> all = filmable_places(one.source->scenario(), design.world());
+  const auto found = std::ranges::find(all, on, &Breakable::on);
+  if (found == all.end())
+    return fail(Place{}, fmt::format("both designs must get the same fault, and \"{}\" does not have '{}'. Choose a place of the leader", one.name, on));
+  // Clients may need the time to leave a silent node, whatever place it is in.
+  return std::pair{*found, std::max<Duration>({2min, time_to_recover(design, found->kind), time_to_recover(design, analysis::LossKind::node)})};
+}
+
+// The incidents of two designs, and the options with which `nines incident` plays them.
+struct SharedFault {
+  std::array<Incident, 2> incidents{};
+  Breakable place{};
+  Duration lasts{0};
+
+  bool is_scripted() const { return place.effect.empty(); }
+  std::string options(Duration length) const { return is_scripted() ? "--incident " + place.label : fault_options(place, lasts, length); }
+};
+
+Result<SharedFault> shared_fault(const std::array<NamedSource, 2>& designs, const std::string& on, std::optional<Duration> lasts) {
+  SharedFault fault;
+  for (const NamedSource& one : designs) {
+    const auto place = shared_place(one, on);
+    if (!place) return fail(place.error());
+    fault.place = place->first;
+    fault.lasts = lasts.value_or(std::max(fault.lasts, place->second));
+  }
+  if (fault.lasts < 1s || fault.lasts > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
+  for (std::size_t i = 0; i < designs.size(); ++i) {
+    const std::vector<Incident>& own = designs[i].source->scenario().incidents;
+    auto incident = fault.is_scripted() ? Result<Incident>(*std::ranges::find(own, on, incident_key))
+                                        : incident_of_place(*designs[i].source, fault.place, fault.lasts);
+    if (!incident) return fail(incident.error());
+    fault.incidents[i] = std::move(*incident);
+  }
+  if (fault.is_scripted() && !have_same_faults(fault.incidents[0], fault.incidents[1]))
+    return fail(Place{}, "the two designs have different scripts for this incident");
+  return fault;
 }
 
 }  // namespace
@@ -144,7 +218,7 @@ std::vector<Breakable> breakables_of(const Scenario& scenario, const world::Opti
 Result<Breakage> breakage_of(const Source& source, const std::string& on, std::optional<Duration> lasts) {
   const Scenario& scenario = source.scenario();
   const Evaluation design = Evaluator().evaluate(source);
-  const std::vector<Breakable> all = breakables_of(scenario, design.world());
+  const std::vector<Breakable> all = filmable_places(scenario, design.world());
   const auto chosen = std::find_if(all.begin(), all.end(), [&](const Breakable& one) { return one.on == on; });
   if (chosen == all.end()) return fail(Place{}, "this design has no such place");
   for (const Incident& own : scenario.incidents)
@@ -160,11 +234,38 @@ Result<Breakage> breakage_of(const Source& source, const std::string& on, std::o
     played = played_fault(source, *chosen, fault);
   }
   if (!played) return fail(played.error());
-  const std::string options = fmt::format("--fault {} --on {} --for {}s --length {}s", chosen->effect, on, fault / 1s, played->incident.length / 1s);
+  const std::string options = fault_options(*chosen, fault, played->incident.length);
   Breakage broken = filmed(scenario, *played, options + (demand_of(scenario.clusters.front()) > 0 ? "" : assumed_rate_option));
   if (!lasts && outage_at_end())
     broken.story.emplace_back("The cluster does not recover before the film ends the fault. A real fault can last much longer.");
   return broken;
+}
+
+Result<Breakage> breakage_of_two(const std::array<NamedSource, 2>& designs, const std::string& on, std::optional<Duration> lasts) {
+  auto fault = shared_fault(designs, on, lasts);
+  if (!fault) return fail(fault.error());
+  const bool assumes_load = std::ranges::any_of(fault->incidents, lacks_load);
+  DesignPair pair;
+  Duration length = std::max(fault->incidents[0].length, fault->incidents[1].length);
+  // The first design is played again if the second one needs a longer film.
+  for (const std::size_t i : {0U, 1U, 0U}) {
+    if (pair[i].played.incident.length == length) continue;
+    const Scenario& scenario = designs[i].source->scenario();
+    Incident incident = fault->incidents[i];
+    incident.length = length;
+    if (assumes_load) incident.load.rates = {{Instant{}, assumed_per_s}};
+    const bool may_grow = !fault->is_scripted() && pair[i].name.empty();
+    auto played = may_grow ? played_to_recovery(scenario, incident) : played_once(scenario, incident);
+    if (!played) return fail(played.error());
+    length = played->incident.length;
+    pair[i] = {designs[i].name.empty() ? scenario.metadata.name : designs[i].name, scenario, std::move(*played), names_the_leader(incident)};
+  }
+  const std::string seed = std::max(seed_option(pair[0].scenario), seed_option(pair[1].scenario));
+  return Breakage{.film = pair_film(pair),
+                  .answer = pair_book(pair).answer,
+                  .command = fmt::format("nines incident other.yaml {} {}{}{} -o film.html", design_file, fault->options(length),
+                                         assumes_load ? assumed_rate_option : "", seed),
+                  .fault_at = first_fault_of(pair[0].played.incident)};
 }
 
 }  // namespace nines::scenarios::serve

@@ -1,6 +1,7 @@
 // What people can break on the page, and the film of it.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,8 +32,18 @@ struct Breakage {
   std::vector<std::string> story{};  // Sentences: how many commands fail, and why.
 };
 
+// `on` is that of a breakable, or "leader", "leader/node", "leader/zone", "leader/region" or "leader,follower".
 // Without `lasts`, the fault lasts until the cluster has recovered from it, such as by a failover. The film ends when the fault is over and commands
 // succeed again, at most an hour after the fault. An incident of the scenario has its own times.
 Result<Breakage> breakage_of(const Source& source, const std::string& on, std::optional<Duration> lasts);
+
+struct NamedSource {
+  std::string name;
+  const Source* source = nullptr;
+};
+
+// The same for two designs in one film. Both must have the place. The fault and the film last as long as the slower design needs.
+// The story is empty, because the film tells both.
+Result<Breakage> breakage_of_two(const std::array<NamedSource, 2>& designs, const std::string& on, std::optional<Duration> lasts);
 
 }  // namespace nines::scenarios::serve

@@ -281,7 +281,14 @@ class Exchange {
     if (!opened) return fail(opened.error());
     std::optional<Duration> lasts;
     if (asked_.contains("seconds")) lasts = std::chrono::seconds(asked_.at("seconds").get<int>());
-    const auto broken = breakage_of(opened->source, text_at("fault"), lasts);
+    const auto beside_other = [&]() -> Result<Breakage> {
+      const Json& other = asked_.at("other");
+      const auto rival = open_design(other.at("text").get<std::string>(), site_.start);
+      if (!rival) return fail(rival.error());
+      const NamedSource left{other.value("name", ""), &rival->source}, right{asked_.value("name", ""), &opened->source};
+      return breakage_of_two({left, right}, text_at("fault"), lasts);
+    };
+    const auto broken = asked_.contains("other") ? beside_other() : breakage_of(opened->source, text_at("fault"), lasts);
     if (!broken) return fail(broken.error());
     return Json{{"page", broken->film},
                 {"answer", Json::parse(answer_json(broken->answer))},

@@ -22,8 +22,8 @@ export const launch = options => chromium.launch({executablePath: process.env.CH
 export const launch_firefox = options => firefox.launch({channel: 'moz-firefox', executablePath: process.env.FIREFOX, ...options});
 
 // Opens a page from the disk. Errors on its console and requests are failures, also later ones.
-export async function open(browser, path, {width = 1280, theme = 'light'} = {}) {
-  const context = await browser.newContext({viewport: {width, height: 900}, colorScheme: theme, reducedMotion: 'reduce'});
+export async function open(browser, path, {width = 1280, height = 900, theme = 'light'} = {}) {
+  const context = await browser.newContext({viewport: {width, height}, colorScheme: theme, reducedMotion: 'reduce'});
   const page = await context.newPage(),
     name = `${path.split('/').pop()} at ${width} pixels, ${theme}`,
     url = pathToFileURL(path).href;

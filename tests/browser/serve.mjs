@@ -79,10 +79,10 @@ async function meeting(page, user) {
   await user.open_view('Break it');
   await user.press(page.locator('#break').getByRole('button', {name: 'Zone b'}));
   const film = page.frameLocator('#break iframe');
-  await film.locator('#what').filter({hasText: /\w/}).waitFor();
+  await film.locator('.what').filter({hasText: /\w/}).waitFor();
   await shows(page, '#break .verdict', /zone us-east-1\/b is lost/);
   await shows(film, '#subtitle', /5 brokers/);
-  await shows(film, '#what', /Zone b/); // The film begins at the fault.
+  await shows(film, '.what', /Zone b/); // The film begins at the fault.
   await shows(page, '.story p', /Cause: .*(elect a new leader|keep-alive)/);
   await button(film, 'Play').press('Enter');
   await check_saved_scenario(page, user);

@@ -6,3 +6,4 @@ trap 'rm -rf "$saved"' EXIT
 node "$NINES_SOURCE_DIR/tests/browser/serve.mjs" "$saved"
 node "$NINES_SOURCE_DIR/tests/browser/serve_edits.mjs" "$saved"
 node "$NINES_SOURCE_DIR/tests/browser/serve_steps.mjs"
+node "$NINES_SOURCE_DIR/tests/browser/serve_film.mjs" "$saved"

@@ -282,6 +282,9 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
     book.answer.title = std::string(std::ranges::count(notes, repaired_note) > 0 ? "Passed: the cluster is repaired" : "Passed: the cluster is new") +
                         (rules.enforces ? ", and nothing rules its design out." : ", and only --enforce judges its design.");
   if (arguments.out.empty()) book.brief.next.emplace_back("Charts: -o compared.html");
+  if (!arguments.gate && arguments.operands.size() > 1 && std::ranges::none_of(all, &Contender::is_stored) && others.answered_again.empty())
+    book.brief.next.push_back("A film: " + command_line("incident", arguments.operands[0], arguments.operands[1], arguments.settings) +
+                              " -o film.html");
   name_versions(others, all, book);
   add_sentences(notes, book);
   const std::string hint = arguments.gate ? hint_at_policy(all, gated, rules) : "";

@@ -121,6 +121,14 @@ void check_observed(const Arguments& arguments, const Wrong& wrong) {
       return wrong(own + " writes text, JSON, CSV or Markdown" + (is_drill ? ", or HTML" : ""));
 }
 
+void check_two_incidents(const Arguments& arguments, const Wrong& wrong) {
+  if (arguments.operands.size() != 2) return;
+  for (const char* option : {"full", "section", "drill", "observed"})
+    if (arguments.has_typed(option)) wrong(std::string("--") + option + " is for one design; run nines incident for each of the two");
+  if (writes(arguments, Format::hdf5)) wrong("an .h5 file holds the incident of one design; run nines incident for each of the two");
+  if (std::ranges::count(arguments.operands, "-") > 1) wrong("only one of the two designs can come from standard input");
+}
+
 }  // namespace
 
 void check_arguments(const Arguments& arguments, Errors& errors) {
@@ -137,6 +145,7 @@ void check_arguments(const Arguments& arguments, Errors& errors) {
     case Command::compare: check_compare(arguments, wrong); break;
     case Command::incident:
       check_observed(arguments, wrong);
+      check_two_incidents(arguments, wrong);
       if (arguments.incident.rate && arguments.incident.clients) wrong("either --rate or --clients");
       if (arguments.has_typed("fault") && arguments.has_typed("incident")) wrong("either --fault or --incident");
       if (!arguments.has_typed("fault") && (arguments.has_typed("for") || arguments.has_typed("on")))

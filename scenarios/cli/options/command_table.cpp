@@ -15,9 +15,10 @@ constexpr CommandText command_rows[] = {
     {Command::run, "run", "run FILE|NAME... [options]",
      "simulate scenarios or folders: how available each is, what it carries and costs; repeats a result's .h5 file",
      "nines run camunda-three-zones --load 200/s --set replicas=5 -o answer.h5; nines run clusters/ etcd-five-nodes -o junit.xml -o all.h5", run_scenario},
-    {Command::incident, "incident", "incident FILE|NAME [options]",
-     "show second by second what happens under load when a zone, a region or a broker fails",
+    {Command::incident, "incident", "incident FILE|NAME [FILE|NAME] [options]",
+     "show second by second what happens under load when a zone, a region or a broker fails; two designs play side by side",
      "nines incident camunda-three-zones --fault zone-outage --for 10min; nines incident etcd-three-zones --set regions=3 --fault region-outage; "
+     "nines incident camunda-two-zones camunda-three-zones -o film.html; "
      "nines incident camunda-three-zones --length 15min --rate 200/s -o zone-dies.h5",
      incident},
     {Command::replay, "replay", "replay FILE [options]",

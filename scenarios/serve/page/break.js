@@ -14,44 +14,53 @@ const fault_kinds = {
   Node: 'The machine goes silent. Its connections stay open until clients give up.',
 };
 
+// Every design has these places, so they also suit two designs.
+const leader_places = [
+  {group: "The leader's", label: 'Broker', on: 'leader'},
+  {group: "The leader's", label: 'Node', on: 'leader/node'},
+  {group: "The leader's", label: 'Zone', on: 'leader/zone'},
+  {group: "The leader's", label: 'Region', on: 'leader/region'},
+  {group: 'Two crashes at once', label: 'The leader and a follower', on: 'leader,follower'},
+];
+
 function break_place(on) {
   keep({fault: {seconds: 0, ...kept.fault, on}});
   open_view('break', 'with focus');
 }
 
-// The film sizes its stage by the window, which in a frame follows the film.
-function start_film(film) {
+function start_film(film, is_pair) {
   film.documentElement.classList.add('framed');
-  // The buttons and the time line belong on the first screen.
-  film.querySelector('.whole').after(film.getElementById('legend'));
-  film.querySelector('.told').before(film.querySelector('.controls'));
-  film.getElementById('stage').style.height = Math.max(innerWidth > 900 ? 340 : 400, Math.min(560, innerHeight - 480)) + 'px';
+  if (is_pair) return; // Its first picture shows the difference.
   const play = film.getElementById('play');
   if (play.textContent === 'Play' && !matchMedia('(prefers-reduced-motion: reduce)').matches) play.click();
 }
 
-function break_view() {
+function break_view(rival_part) {
   const [title, places, errors, stage] = [el('h1'), el('div'), error_box(), el('div', {class: 'stage'})];
   let filmed = ''; // The design and the fault of the film that is shown.
-  const chosen = () => kept.shown?.breakables.find(one => one.on === kept.fault?.on);
+  const rival = rival_part(play_fault),
+    breakables = () => [...leader_places, ...kept.shown.breakables],
+    chosen = () => kept.shown && breakables().find(one => one.on === kept.fault?.on);
   function choose(change) {
     keep({fault: {seconds: 0, ...kept.fault, ...change}});
     play_fault();
   }
   function mark_choice() {
-    for (const button of node.querySelectorAll('.chips button'))
+    for (const button of node.querySelectorAll('.chips button[value]'))
       button.setAttribute('aria-pressed', String(button.value === kept.fault?.on || button.value === String(kept.fault?.seconds ?? 0)));
   }
-  function show_film({page, answer, command, story, fault_s}) {
+  // The film of two designs tells their results itself.
+  function show_film({page, answer, command, story}, other) {
+    const save = [action('Save the film', () => save_file('film.html', 'text/html', page))];
+    if (other) save.push(action('Save other.yaml', () => save_file('other.yaml', 'text/yaml', other.text)));
     refill(
       stage,
-      el('p', {class: 'verdict'}, tight([...answer.sentences, story[0]].join(' '))),
-      el('div', {class: 'story'}, story.slice(1).map(text => el('p', null, tight(text)))),
-      framed_page('Film of the failure', page, start_film, `#t=${fault_s}`),
-      el('h2', null, 'What users notice'),
-      alarms(answer.alarms),
-      lines(answer.lines),
-      el('div', {class: 'buttons'}, action('Save the film', () => save_file('film.html', 'text/html', page))),
+      !other && el('p', {class: 'verdict'}, tight(answer.sentences.join(' '))),
+      framed_page('Film of the failure', page, film => start_film(film, other)),
+      !other && el('h2', null, 'What users notice'),
+      el('div', {class: 'story'}, story.map(text => el('p', null, tight(text)))),
+      !other && lines(answer.lines),
+      el('div', {class: 'buttons'}, save),
       command_box('Command for this film', command),
     );
   }
@@ -59,34 +68,47 @@ function break_view() {
     mark_choice();
     await settle();
     if (kept.wanted || kept.view !== 'break') return;
-    const wanted = chosen() ? JSON.stringify([kept.shown.id, kept.fault]) : 'nothing';
+    const pairing = rival.request(),
+      wanted = chosen() ? JSON.stringify([kept.shown.id, kept.fault, pairing]) : 'nothing';
+    if (kept.shown) title.textContent = pairing.other ? `${pairing.other.name} and ${pairing.name}` : kept.shown.title;
     if (wanted === filmed) return;
     filmed = '';
     show_errors(errors);
     refill(stage, el('p', {class: 'empty'}, chosen() ? 'Simulating the failure…' : 'Choose what fails. The film shows it second by second, under the load of the design.'));
     if (!chosen()) return;
-    const result = await ask('film', {text: kept.shown.text, fault: kept.fault.on, seconds: kept.fault.seconds || undefined}, 'Simulating every command');
+    const asked = {text: kept.shown.text, fault: kept.fault.on, seconds: kept.fault.seconds || undefined, ...pairing},
+      result = await ask('film', asked, 'Simulating every command');
     if (result.cancelled === 'by another request') return;
     show_errors(errors, result.errors);
     if (!result.answer) return refill(stage);
     filmed = wanted;
-    show_film(result.answer);
+    show_film(result.answer, pairing.other);
     if (stage.getBoundingClientRect().top > innerHeight / 2) stage.scrollIntoView(); // On a narrow screen, it lies below the choices.
   }
   const chips = (legend, buttons) => el('fieldset', null, el('legend', null, legend), el('div', {class: 'chips'}, buttons), fault_kinds[legend] && el('small', null, fault_kinds[legend]));
   when('shown', () => {
-    const all = kept.shown.breakables,
-      chip = ({group, label, on}) => verbatim('button', {type: 'button', value: on, 'aria-label': `${reworded(group)} ${label}`, onclick: () => choose({on})}, label);
+    const all = breakables(),
+      chip = one => {
+        const {group, label, on} = one,
+          words = leader_places.includes(one) ? reworded(label) : label;
+        return verbatim('button', {type: 'button', value: on, 'aria-label': `${reworded(group)} ${words}`, onclick: () => choose({on})}, words);
+      };
     title.textContent = kept.shown.title;
     refill(places, [...new Set(all.map(one => one.group))].map(group => chips(group, all.filter(one => one.group === group).map(chip))));
     mark_choice();
   });
   const times = chips('For how long', fault_times.map(({text, value}) => el('button', {type: 'button', value, onclick: () => choose({seconds: value})}, text))),
-    node = el('div', {class: 'with-sidebar'}, el('div', {class: 'summary'}, title), el('div', {class: 'sidebar'}, times, places), el('div', {class: 'results'}, errors, stage));
+    sidebar = el('div', {class: 'sidebar'}, rival.node, times, places),
+    node = el('div', {class: 'with-sidebar'}, el('div', {class: 'summary'}, title), sidebar, el('div', {class: 'results'}, errors, stage));
   // A film that is out of sight must not go on playing.
   function leave() {
     const play = stage.querySelector('iframe')?.contentDocument.getElementById('play');
     if (play?.textContent === 'Pause') play.click();
   }
-  return {node, enter: play_fault, leave};
+  when('compared', rival.update);
+  function enter() {
+    rival.update();
+    return play_fault();
+  }
+  return {node, enter, leave};
 }

@@ -1,6 +1,7 @@
 // The view "Compare": the candidates side by side, and their decision paper.
 import {name_design, name_field} from './candidates.mjs';
 import {still_assumed} from './controls.mjs';
+import {film_offer} from './side_by_side.mjs';
 import {distinct_words} from './survey.mjs';
 
 /**
@@ -138,6 +139,7 @@ function compare_view() {
       verbatim('p', null, tight(answer.sentences.join(' '))),
       !has_same_terms && sharing_offer(),
       board_figure(answer.board),
+      film_offer(entrants(), title_of),
       ...side_by_side(answer.table),
       el('div', {class: 'remarks'}, alarms(answer.alarms.map(without_options))),
       el('div', {class: 'advice'}, paper_part('The decision paper', page)),
@@ -172,4 +174,4 @@ function compare_view() {
   };
 }
 
-export {compare_view, share_load};
+export {compare_view, share_load, title_of};

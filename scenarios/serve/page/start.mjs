@@ -1,13 +1,14 @@
 // The view "Start", and the start of the page.
 import {shown_name_field} from './candidates.mjs';
 import {picture_part} from './cluster_picture.mjs';
-import {compare_view} from './compare.mjs';
+import {compare_view, title_of} from './compare.mjs';
 import {assumed_part, deciding_part, settings_part} from './controls.mjs';
 import {chart_part} from './cost_chart.mjs';
 import {save_work} from './document.mjs';
 import {pinning_part, verdict_part} from './heading.mjs';
 import {openers} from './opening.mjs';
 import {change_requirements, requirements_form} from './requirements.mjs';
+import {rival_part} from './side_by_side.mjs';
 import {survey_soon} from './survey.mjs';
 import {tiles_part} from './tiles.mjs';
 import {tried_part} from './tried_board.mjs';
@@ -77,7 +78,7 @@ async function start_page() {
   const overview = {verdict: verdict_part(), tiles: tiles_part(), pinning: pinning_part(), picture: picture_part(), chart: chart_part()};
   add_view('start', 'Start', start_view(ways));
   add_view('design', 'Design', design_view({...parts, ...overview, tried: tried_part(), survey_soon}));
-  add_view('break', 'Break it', break_view());
+  add_view('break', 'Break it', break_view(rival_part.bind(null, title_of)));
   add_view('advise', 'Advise', advise_view(requirements_form()));
   add_view('compare', 'Compare', compare_view());
   add_view('take', 'Take it away', take_view());

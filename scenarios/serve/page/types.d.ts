@@ -73,7 +73,7 @@ type Kept = {
   previous: string | null;
   plotted: number;
   drafts: Record<string, string | undefined>;
-  fault: {on: string; seconds: number} | null;
+  fault: {on: string; seconds: number; rival?: string} | null;
   requirements: Values | null;
   advice: {page: string; scenario: string; requirements: Values; growth?: string; later_costs?: string} | null;
   has_own_requirements: boolean;

@@ -22,9 +22,9 @@ const show_errors = (box, errors = []) => refill(box, errors.slice(0, 20).map(er
 
 const command_box = (label, text) => verbatim('pre', {tabindex: 0, role: 'region', 'aria-label': label}, text);
 
-// Shows a whole page at its full height, at the place that `hash` names. `prepare` then gets its document.
+// Shows a whole page at its full height. `prepare` then gets its document.
 // The frame has no address, because Chromium lets a page from the disk look only into such frames.
-function framed_page(title, html, prepare, hash) {
+function framed_page(title, html, prepare) {
   const frame = Object.assign(el('iframe', {title}), {srcdoc: html});
   // Left alone, a link to a place would load the outer page into the frame.
   function follow_link(event) {
@@ -40,10 +40,6 @@ function framed_page(title, html, prepare, hash) {
       fit = () => (frame.style.height = Math.ceil(root.getBoundingClientRect().height) + 'px');
     if (theme) root.dataset.theme = theme;
     page.addEventListener('click', follow_link);
-    if (hash) {
-      view.history.replaceState(null, '', 'about:srcdoc' + hash);
-      view.dispatchEvent(new Event('hashchange'));
-    }
     prepare(page);
     new view.ResizeObserver(() => requestAnimationFrame(fit)).observe(root);
     fit();

@@ -18,6 +18,6 @@ module.exports = [
       'no-unused-vars': ['error', {vars: 'local'}],
     },
   },
-  // The modules of the workbench use those names too.
-  {files: ['scenarios/serve/page/*.mjs'], rules: {'no-undef': 'off'}},
+  // The modules of the pages use those names too.
+  {files: ['scenarios/serve/page/*.mjs', 'analysis/report/page/*/*.mjs'], rules: {'no-undef': 'off'}},
 ];

@@ -268,6 +268,16 @@ class Served(unittest.TestCase):
             self.assertTrue(film["page"] == (self.folder / "film.html").read_text(), film["command"])
         self.assertIn("no such place", self.server.refusal("film", text=design["text"], fault="us-east-1/d", seconds=10)[0]["what"])
 
+    def test_two_designs_give_the_film_of_their_command(self):
+        one, other = (self.server.ask("design", library=name) for name in ("etcd-three-zones", "etcd-five-nodes"))
+        (self.folder / "other.yaml").write_text(other["text"])
+        for fault in ("leader/zone", "us-east-1/b"):
+            film = self.server.ask("film", text=one["text"], other={"text": other["text"]}, fault=fault, seconds=10)
+            self.nines(film["command"], one)
+            self.assertTrue(film["page"] == (self.folder / "film.html").read_text(), film["command"])
+        refusal = self.server.refusal("film", text=other["text"], other={"name": "Small", "text": one["text"]}, fault="cluster/4")
+        self.assertIn('"Small" does not have \'cluster/4\'', refusal[0]["what"])
+
     def test_the_files_that_the_command_line_names_are_read_once(self):
         self.nines("nines init faults/public-cloud -o faults.yaml")
         log = self.folder / "log.csv"

@@ -8,12 +8,13 @@ if (theme) document.documentElement.dataset.theme = theme;
 
 // Puts the product's own nouns into a text: "2 brokers" gives "2 servers". Keys and names stay, by the rules of rewording.hpp.
 const usual_noun = /(?<=^|[\s(])(?<!pool |network )([Bb]roker|[Pp]artition|[Zz]one|[Rr]egion)(?=s?(?:$|[\s,;)?']|-failover|\.(?:$|\s)|:(?:$|\s(?!\d))))/g;
-function reworded(text) {
-  if (!data.nouns || typeof text !== 'string') return text;
+const reworded = text => with_nouns(text, data.nouns);
+function with_nouns(text, nouns) {
+  if (!nouns || typeof text !== 'string') return text;
   return text.replace(usual_noun, (usual, _, at) => {
     const is_there = name => text.slice(Math.max(0, at + 1 - name.length), at + name.length).toLowerCase().includes(name.toLowerCase());
-    if (data.nouns.names?.some(name => name.length > usual.length + 1 && is_there(name))) return usual;
-    const own = data.nouns[usual.toLowerCase()] ?? usual;
+    if (nouns.names?.some(name => name.length > usual.length + 1 && is_there(name))) return usual;
+    const own = nouns[usual.toLowerCase()] ?? usual;
     return usual === usual.toLowerCase() ? own : own[0].toUpperCase() + own.slice(1);
   });
 }
