@@ -28,6 +28,13 @@ await decision.locator('#paper .sheet').first().screenshot({path: `${folder}/pap
 const drill = await open(browser, `${folder}/drill.html`, {width: 1000});
 await drill.locator('figure').screenshot({path: `${folder}/drill.png`});
 
+// Both films as they open on a laptop, down to their legends.
+for (const name of ['film', 'side-by-side']) {
+  const film = await open(browser, `${folder}/${name}.html`, {width: 1366, height: 768}),
+    end = await film.locator('.controls').evaluate(controls => controls.getBoundingClientRect().bottom + 10);
+  await film.screenshot({path: `${folder}/${name}.png`, fullPage: true, clip: {x: 0, y: 0, width: 1366, height: end}});
+}
+
 // The page of nines serve after a few changes.
 const served = await open_served(browser, `${await start_server()}#from=etcd-three-zones&target=99.99%25`, {width: 1366, height: 768});
 for (const [name, value] of [['Zones in each', '2'], ['Zones in each', '3'], ['Members', '5']]) {

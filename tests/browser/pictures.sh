@@ -1,5 +1,5 @@
 #!/bin/sh
-# Renews sweep.png, report.png, paper.png, drill.png and serve.png in scenarios/guide, and the sample data of the report. $NINES is the path of the program.
+# Renews the pictures in scenarios/guide, and the sample data of the report. $NINES is the path of the program.
 set -e
 NINES=$(realpath "${NINES:?the path of the program}")
 export NINES
@@ -16,12 +16,14 @@ cd "$folder"
 sed -n '/^# events.yaml/,/PingInterval/p' "$NINES_SOURCE_DIR/scenarios/guide/drills.md" >events.yaml
 xz -dc "$NINES_SOURCE_DIR/tests/real/drills/recorded/nats-node-loss-10-tripled.csv.xz" >requests.csv
 "$NINES" incident events.yaml --fault node-loss --for 2min --observed requests.csv -o drill.html >out || [ $? = 4 ]
+"$NINES" incident camunda-three-zones --fault zone-outage --for 2min -o film.html >out
+"$NINES" incident camunda-two-zones camunda-three-zones -o side-by-side.html >out
 node "$NINES_SOURCE_DIR/tests/browser/pictures.mjs" "$folder"
 # A palette makes the files a third as large. Pillow comes with matplotlib, which the notebooks need.
 /usr/bin/python3 - "$NINES_SOURCE_DIR/scenarios/guide" <<'PY'
 import sys
 from PIL import Image
-for name in ("sweep.png", "report.png", "paper.png", "drill.png", "serve.png"):
+for name in ("sweep.png", "report.png", "paper.png", "drill.png", "film.png", "side-by-side.png", "serve.png"):
     Image.open(name).convert("RGB").quantize(256, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE).save(f"{sys.argv[1]}/{name}", optimize=True)
 PY
 sed -n "s/.*id=\"data\">\(.*\)<.script>$/document.getElementById('data').textContent = JSON.stringify(\1);/p" sweep.html \
