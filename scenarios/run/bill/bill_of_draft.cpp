@@ -66,6 +66,18 @@ void Draft::buy(const std::string& path, Category category, const std::string& n
 
 void Draft::buy_in(const std::string& region, const std::string& path, Category category, const std::string& name, const std::string& what, Quantity count) {
   const cost::ServicePrice* row = cost::find_service(book, name, region, cost::Reach::nearest);
+  const auto own = std::ranges::find(costs.service_prices, name, &OwnServicePrice::name);
+  if (own != costs.service_prices.end()) {
+    const bool is_by_time = row == nullptr || row->per == cost::Unit::hour || row->per == cost::Unit::year;
+    return put(path, {.category = category,
+                      .what = what,
+                      .quantity = count,
+                      .unit = cost::name(is_by_time ? cost::Unit::month : row->per),
+                      .unit_price = own->price,
+                      .source = own_source(),
+                      .product = name,
+                      .purpose = name});
+  }
   if (row == nullptr) return no_price(path, category, "service", name, cost::service_names(book), name + " in " + region);
   const bool by_hour = row->per == cost::Unit::hour;
   if (by_hour && count.millionths > INT64_MAX / cost::hours_per_month) return error(path, "more than can be counted");

@@ -155,6 +155,18 @@ struct Table<OwnDiskPriceDocument> {
 };
 
 template <>
+struct Table<OwnServicePriceDocument> {
+  static const char* name() { return "servicePrice"; }
+  static Fields<OwnServicePriceDocument> fields() {
+    static constexpr Field<OwnServicePriceDocument> all[]{
+        required<MonthlyPrice, &OwnServicePriceDocument::price>(
+            "price", "What one costs a month, such as 80 EUR. For a service that is counted in GB, GiB or thousands, it is the price of that unit."),
+    };
+    return all;
+  }
+};
+
+template <>
 struct Words<Interconnect> {
   static constexpr std::pair<const char*, Interconnect> words[] = {{"peering", Interconnect::peering}, {"transit-gateway", Interconnect::transit_gateway}};
 };
@@ -178,6 +190,8 @@ Fields<CostsDocument> Table<CostsDocument>::fields() {
       optional_field<Named<CountText>, &D::services>("services",
                                                      "The number of other services, by their name in the price catalogue: 'nat-gateway: 3'. Services "
                                                      "that are priced by GB, GiB or thousand count these units per month."),
+      optional_field<Named<Object<OwnServicePriceDocument>>, &D::service_prices>("servicePrices",
+                                                                                 "Your own prices of the services under 'services', by their name."),
       optional_field<Object<SecondaryStorageDocument>, &D::secondary_storage>("secondaryStorage", "The machines and disks of the secondary storage."),
       optional_field<Object<BackupsDocument>, &D::backups>("backups", "The backups in object storage."),
       optional_field<MoneyPerMonthOrYear, &D::licence>("licence", "The price of the licence."),

@@ -101,6 +101,15 @@ void resolve_pool_costs(const CostsDocument& written, Scenario& scenario, Contex
   }
 }
 
+void resolve_service_prices(const CostsDocument& written, Costs& costs, Context& context) {
+  for (const OwnServicePriceDocument& own : written.service_prices) {
+    if (std::ranges::count(costs.services, *own.name, &ServiceCount::name) == 0)
+      context.warning(own.name.place, "'costs.servicePrices." + *own.name + "' has no effect: 'costs.services' does not count this service");
+    else if (own.price.ok)
+      costs.service_prices.push_back({*own.name, *own.price});
+  }
+}
+
 void resolve_extras(const CostsDocument& written, Costs& costs) {
   if (written.secondary_storage) {
     const SecondaryStorageDocument& storage = *written.secondary_storage;
@@ -156,6 +165,7 @@ void resolve_costs(const Document& document, const Catalogs& catalogs, Scenario&
   resolve_pool_costs(written, scenario, context);
   for (const auto& one : written.services)
     if (one.millionths.ok) costs.services.push_back({*one.name, {*one.millionths}});
+  resolve_service_prices(written, costs, context);
   resolve_extras(written, costs);
   if (written.staff) resolve_staff(*written.staff, costs, context);
   const auto set = [](const Written<double>& from, std::optional<double>& to) {

@@ -45,6 +45,16 @@ double sum_of(const Scenario& scenario, Category category) {
 }
 double month(const std::vector<Setting>& settings, Category category) { return sum_of(read(settings).value(), category); }
 
+TEST(OwnServicePrices, ReplaceThoseOfTheCatalogueInTheirUnit) {
+  const Setting two{"costs.services.load-balancer", "2"}, own{"costs.servicePrices.load-balancer.price", "40 EUR"};
+  EXPECT_DOUBLE_EQ(month({two}, Category::platform), 500);
+  EXPECT_DOUBLE_EQ(month({two, own}, Category::platform), 80);
+  // AWS sells them by the hour, but the user's price is that of a month.
+  const Setting in_euros{"costs.currency", "EUR"}, no_fee{"costs.kubernetesFee", "false"};
+  EXPECT_DOUBLE_EQ(month({aws, gp3, in_euros, no_fee, two, own}, Category::platform), 80);
+  EXPECT_THAT(warnings({own}), HasSubstr("'costs.servicePrices.load-balancer' has no effect"));
+}
+
 TEST(OwnMachines, HaveTheirSizeAndARangeOfSpeedsUnlessOneIsGiven) {
   const MachineType assumed = machine({}), measured = machine({{"topology.machines.small.speed", "1.2"}});
   EXPECT_EQ(assumed.cores, 8);
