@@ -261,6 +261,9 @@ void add_obstacle_rules(const std::vector<PaperOption>& options, Paper& paper) {
 }
 
 void add_terms(const Scenario& scenario, Paper& paper) {
+  const bool has_trips = std::ranges::count(paper.requirements, paper_trips_label, &Paper::Line::label) > 0;
+  if (const auto trips = trips_between_regions(scenario); has_own_sites(scenario) && !has_trips && !trips.empty())
+    paper.requirements.push_back({paper_trips_label, trips_said(trips)});
   if (std::string cost = downtime_cost_said(scenario); !cost.empty()) paper.requirements.push_back({"Downtime costs", std::move(cost)});
   const std::string coverage = scenario.operations.value_or(Operations{}).coverage;
   const failure::Shift hours = read_hours(coverage).value_or(failure::Shift{});

@@ -20,6 +20,7 @@
 #include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/offer.hpp"
 #include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/plan/plan_words.hpp"
@@ -87,6 +88,15 @@ std::vector<PaperOption> advised_options(const Advice& advice, const std::string
   return options;
 }
 
+// Of all sites, also of one that the recommended design does not use.
+std::vector<Picture::Trip> given_trips(const Premises& premises) {
+  std::vector<Picture::Trip> trips;
+  for (auto a = premises.sites.begin(); a != premises.sites.end(); ++a)
+    for (auto b = std::next(a); b != premises.sites.end(); ++b)
+      if (const auto time = premises.round_trip(a->name, b->name)) trips.push_back({a->name, b->name, analysis::time_said(seconds(*time))});
+  return trips;
+}
+
 std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   std::vector<Paper::Line> lines;
   for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, without_instructions(line.words)});
@@ -107,6 +117,7 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   if (!limits.empty())
     lines.push_back({"Recovery", fmt::format("{} if any one {} is destroyed; outages and mistakes are not covered", analysis::listed(limits),
                                              needs.has_own_sites() ? "hall or site" : "zone or region")});
+  if (const auto trips = given_trips(needs.premises); !trips.empty()) lines.push_back({paper_trips_label, trips_said(trips)});
   if (needs.business.latency) lines.push_back({"Latency", "at most " + analysis::time_said(seconds(*needs.business.latency))});
   if (needs.budget) lines.push_back({"Budget", analysis::money_said(cost::value_of(needs.budget->micros), needs.budget->currency) + " a month"});
   return lines;
@@ -142,6 +153,15 @@ std::vector<std::string> paper_alarms(const Advice& advice) {
   all.insert(all.end(), advice.warnings.begin(), advice.warnings.end());
   std::transform(all.begin(), all.end(), all.begin(), without_instructions);
   return all;
+}
+
+// "Frankfurt (germanywestcentral) on Azure"
+std::string place_with_cloud(const Advice& advice) {
+  const Needs& needs = advice.needs;
+  if (needs.has_own_sites() || cloud_title(needs.cloud).empty()) return advice.place;
+  const auto offer = offer_of(embedded_catalogs(), needs.cloud, needs.region);
+  const bool lacks_city = offer && !offer->city.empty() && advice.place == needs.region;
+  return (lacks_city ? offer->city + " (" + advice.place + ')' : advice.place) + " on " + cloud_title(needs.cloud);
 }
 
 bool has_larger_whole(const Advice& advice) { return advice.whole && advice.whole->figures.cost > advice.choice->figures.cost; }
@@ -198,7 +218,7 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   Paper paper = paper_of(options, whole);
   const Cluster& cluster = options.front().scenario->clusters[whole.cluster];
   paper.subject = fmt::format("{} for {} {} {}{}", release_said(cluster), load_said(as_stated(needs)), needs.has_own_sites() ? "at" : "in",
-                              advice.place, analysis::scope_said({&product_of(needs).words, 1}));
+                              place_with_cloud(advice), analysis::scope_said({&product_of(needs).words, 1}));
   Needs on_one_platform = needs;
   on_one_platform.platforms.clear();
   std::string title = option_title(advice.choice->design, on_one_platform);

@@ -12,6 +12,7 @@
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/advise/offer.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/compare/decision.hpp"
 #include "scenarios/explain/lever.hpp"
@@ -125,6 +126,17 @@ void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& pape
   }
 }
 
+// " on AWS and Azure". It is empty if some design runs in no cloud that nines knows.
+std::string clouds_said(const std::vector<PaperOption>& options) {
+  std::vector<std::string> titles;
+  for (const PaperOption& option : options) {
+    const std::string title = option.scenario == nullptr ? "" : cloud_title(option.scenario->catalogs.prices);
+    if (title.empty()) return {};
+    if (std::ranges::count(titles, title) == 0) titles.push_back(title);
+  }
+  return " on " + analysis::listed(titles);
+}
+
 // The board has the headline. The paper goes on about its first option, which the headline may not name.
 void put_board(const Decision& decision, Paper& paper) {
   const analysis::board::Board& board = *(paper.board = decision.board);
@@ -158,7 +170,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
     options.front().lever = largest_lever(*best.source, options.front().cluster, best.metrics).words;
   Paper paper = paper_of(options, options.front());
   paper.first = static_cast<std::size_t>(decision.sides.front().side - sides.data());
-  paper.subject = fmt::format("Comparison of {} designs{}", sides.size(), releases.empty() ? "" : " for " + analysis::listed(releases));
+  paper.subject = fmt::format("Comparison of {} designs{}", sides.size(), releases.empty() ? "" : " for " + analysis::listed(releases)) + clouds_said(options);
   paper.headline = headline;
   paper.sentences = {decision.reason};
   put_board(decision, paper);

@@ -11,7 +11,8 @@ namespace nines::scenarios {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture::Part, name, count, is_broker)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture::Zone, region, name, parts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture::Function, name, availability, downtime)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture, is_own, zones, embedded, external, backups, functions, second_region, second_parts)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture::Trip, from, to, time)
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Picture, is_own, zones, embedded, external, backups, functions, second_region, second_parts, trips)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Paper::Line, label, words)
 
 void to_json(nlohmann::json& out, const Paper::Cell& cell) {

@@ -1,8 +1,12 @@
 #include "scenarios/report/picture.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <set>
 #include <utility>
+
+#include <fmt/format.h>
 
 #include "analysis/report/short_answer.hpp"
 #include "analysis/report/words.hpp"
@@ -85,10 +89,40 @@ void draw_functions(const std::vector<CapabilitySpec>& capabilities, const std::
   }
 }
 
+// The median. It is marked unless the scenario or the catalogue lists this pair.
+std::string trip_time(const Scenario& scenario, const std::string& from, const std::string& to) {
+  const std::vector<topology::LinkBetween>& links = scenario.topology.between;
+  const auto link = std::ranges::find_if(links, [&](const auto& one) { return std::minmax(one.from, one.to) == std::minmax(from, to); });
+  const topology::LinkLaw& law = link == links.end() ? scenario.topology.other_region : link->law;
+  const bool is_estimated = std::ranges::count(scenario.explanations, "topology.distances." + from + " - " + to, &Explanation::path) > 0;
+  const char* mark = link == links.end() ? " (assumed)" : is_estimated ? " (estimated)" : "";
+  return analysis::time_said(2 * seconds(law.minimum + law.jitter_median)) + mark;
+}
+
 }  // namespace
+
+std::vector<Picture::Trip> trips_between_regions(const Scenario& scenario) {
+  constexpr std::size_t most_regions = 5;  // More pairs do not fit on the paper.
+  std::set<std::string> used;
+  for (const NodePool& pool : scenario.topology.pools)
+    for (const std::string& zone : pool.occupied) used.insert(zone.substr(0, zone.find('/')));
+  std::vector<Picture::Trip> trips;
+  const std::vector<Region>& regions = scenario.topology.regions;
+  for (auto a = regions.begin(); a != regions.end() && used.size() <= most_regions; ++a)
+    for (auto b = std::next(a); b != regions.end(); ++b)
+      if (used.contains(a->name) && used.contains(b->name)) trips.push_back({a->name, b->name, trip_time(scenario, a->name, b->name)});
+  return trips;
+}
+
+std::string trips_said(const std::vector<Picture::Trip>& trips) {
+  std::string words;
+  for (const auto& [from, to, time] : trips) words += fmt::format("{}from {} to {} {}", words.empty() ? "" : ", ", from, to, time);
+  return words;
+}
 
 Picture picture_of(const Scenario& scenario, const world::Options& world, const analysis::Metrics& metrics) {
   Picture picture{.is_own = has_own_sites(scenario)};
+  picture.trips = trips_between_regions(scenario);
   draw_backups(scenario, picture);
   for (const topology::Zone& zone : world.topology.zones) picture.zones.push_back({world.topology.regions[zone.region.index()].name, zone.name, {}});
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {

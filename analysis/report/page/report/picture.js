@@ -27,6 +27,12 @@ function other_parts(picture, zones = []) {
   );
 }
 
+/** @param {{from: string, to: string, time: string}[]} trips Stored results of earlier releases have none. */
+function trip_list(trips) {
+  const item = (/** @type {typeof trips[number]} */ {from, to, time}) => el('li', null, `${from} ↔ ${to}: `, el('b', null, tight(time)));
+  return trips.length > 0 && el('ul', {class: 'trips', 'aria-label': 'Round trips'}, trips.map(item));
+}
+
 // Shows a limited number of regions and zones, so that it fits on the paper.
 function places_picture(picture) {
   const zones = picture.zones.slice(0, 9),
@@ -44,6 +50,7 @@ function places_picture(picture) {
   const second = picture.second_region && el('div', {class: 'area region', style: 'flex:1 1 12em'}, el('b', null, picture.second_region), el('div', {class: 'areas'}, part_list(picture.second_parts)));
   return [
     el('div', {class: 'areas'}, [...new Set(zones.map(zone => zone.region))].map(region_box), second),
+    trip_list(picture.trips ?? []),
     left_out > 0 && el('p', {class: 'remark'}, `Not shown: ${counted(left_out, 'more ' + zone_word(picture), `more ${zone_word(picture)}s`)}.`),
   ];
 }
