@@ -15,15 +15,13 @@
 #include "scenarios/cli/commands/requirements.hpp"
 #include "scenarios/cli/options/option_table.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/premises_form.hpp"
 #include "scenarios/import/from.hpp"
-#include "scenarios/schema/shorthand/tree.hpp"
-#include "scenarios/text/quantity.hpp"
+#include "scenarios/serve/controls/places.hpp"
 #include "scenarios/text/thousands.hpp"
 
 namespace nines::scenarios {
 namespace {
-
-using FormValues = std::map<std::string, std::string>;
 
 // A field of the form. Most are options of `nines advise`, and none may name a file. For `group`, see FormField.
 struct AskedOption {
@@ -33,11 +31,13 @@ struct AskedOption {
 };
 constexpr AskedOption asked_options[] = {
     {"profile", "", "Product", "", "The product and its release", newest_camunda},
-    {"place", "", "Where it runs", "", "The clouds are AWS, Azure, Google and Hetzner", "cloud"},
-    {"region", "cloud", "Region or city", "frankfurt", "A region of a cloud, such as eu-central-1, or its city", "frankfurt"},
+    {"place", "", "Where it runs", "", "In a cloud, or on machines of your own", "cloud"},
+    {"cloud", "cloud", "Cloud", "", "It decides the machines and their prices"},
+    {"region", "cloud", "Region", "", "By its city", "frankfurt"},
     {"data-in", "cloud", "Data must stay in", "germany", "The EU or a country. It applies to backups too"},
     {"sites", "own", "Data centres", "berlin, hamburg", "Up to three names. To go on working without one of them, also give RPO and RTO"},
-    {"halls", "own", "Halls in each", "2", "Rooms with their own power and cooling (default: 1)"},
+    {"halls", "own", "Halls in each", "2", "Rooms with their own power and cooling (default: 1), or a list such as 2,2,1"},
+    {"small-site", "own third", "The third data centre", "", "A small one holds only the vote that breaks a tie"},
     {"round-trips", "own", "Round trip between them", "4ms", "What ping shows from one data centre to another"},
     {"cores", "own", "vCPUs of a machine", "8", "Of the machines that you can get there"},
     {"memory", "own", "Memory of a machine", "32GiB", "With its unit"},
@@ -63,7 +63,6 @@ constexpr AskedOption asked_options[] = {
     {"clients", "more", "Place of the clients"},
     {"currency", "more", "Currency", "EUR"},
     {"zones", "more", "Fewest zones", "2"},
-    {"cloud", "more cloud", "Cloud"},
     {"regions", "more cloud", "Other regions", "paris"},
     {"machine", "more", "Machine type", "m7i.xlarge"},
     {"machines", "more own", "Several kinds of machine", "",
@@ -87,6 +86,8 @@ constexpr AskedOption asked_options[] = {
 // Empty for a field that takes a text. `option` may be null.
 std::vector<serve::Choice> asked_choices(const std::string& name, const Option* option) {
   if (name == "profile") return serve::product_choices(embedded_catalogs());
+  if (name == "cloud") return serve::cloud_choices(embedded_catalogs());
+  if (name == "small-site") return {{"", "Is like the others"}, {"true", "Is small"}};
   if (name == "place") return {{"cloud", "In a cloud"}, {"own", "In own data centres"}};
   if (option != nullptr && option->placeholder[0] == '\0') return {{"", "No"}, {"true", "Yes"}};
   if (option == nullptr || option->value.words.empty()) return {};
@@ -100,45 +101,17 @@ void add_advice_form(serve::Site& site) {
   for (const AskedOption& asked : asked_options) {
     const Option* option = option_named(asked.option, bit(Command::advise));
     std::vector<serve::Choice> choices = asked_choices(asked.option, option);
+    // The regions depend on the cloud, so the page takes them from serve::regions_json().
     std::string help = option == nullptr ? "" : option->help;
     if (asked.help != nullptr) help = asked.help;
     site.advice_fields.push_back({.name = asked.option,
                                   .label = asked.label,
                                   .help = analysis::capitalized(help),
-                                  .kind = choices.empty() ? serve::FormField::Kind::text : serve::FormField::Kind::choice,
+                                  .kind = choices.empty() && asked.option != std::string_view("region") ? serve::FormField::Kind::text : serve::FormField::Kind::choice,
                                   .example = asked.example,
                                   .group = asked.group});
     site.advice_values.push_back({asked.option, asked.first_value, std::move(choices)});
   }
-}
-
-// Turns the plain fields for own sites into the YAML of the options `sites` and `machines`.
-Errors fill_premises(FormValues& form) {
-  Errors errors;
-  const auto require = [&](bool holds, const char* field, const char* what) {
-    if (!holds) errors.push_back({{field, 0, 0}, what});
-  };
-  const auto as_yaml = [](const std::string& text) { return tree::scalar(text, {}).written(); };
-  require(!form["sites"].empty(), "sites", "name your data centres, such as berlin, hamburg");
-  if (!form["sites"].starts_with('{')) {
-    const std::int64_t halls = form["halls"].empty() ? 1 : read_whole(form["halls"]).value_or(0);
-    require(halls >= 1 && halls <= 9, "halls", "expected a number from 1 to 9");
-    std::vector<std::string> sites = comma_separated(form["sites"]);
-    require(sites.size() < 2 || !form["round-trips"].empty(), "round-trips", "expected a time such as 4ms");
-    for (std::string& site : sites) {
-      std::ranges::replace(site, ' ', '-');
-      site = fmt::format("{}: {{halls: {}}}", as_yaml(site), halls);
-    }
-    form["sites"] = fmt::format("{{{}}}", fmt::join(sites, ", "));
-  }
-  if (!form["machines"].empty()) return errors;
-  const cost::Money price = read_budget(form["price"]).value_or(cost::Money{});
-  require(read_whole(form["cores"]).has_value(), "cores", "expected a number such as 8");
-  require(read_bytes(form["memory"]).has_value(), "memory", "expected a size such as 32GiB");
-  require(!price.currency.empty(), "price", "expected an amount with its currency, such as 250 EUR");
-  form["machines"] = fmt::format("{{server: {{cores: {}, memory: {}, price: {} {}/month}}}}", form["cores"], as_yaml(form["memory"]),
-                                 cost::decimal(price.micros, 0), price.currency);
-  return errors;
 }
 
 // Returns what is wrong with the text, or nothing.
@@ -167,7 +140,7 @@ std::optional<Error> wrong_region(const Needs& needs) {
 Result<AdviceOrder> read_advice_form(FormValues form) {
   if (form["rpo"] == "0") form["rpo"] = "0s";  // As the paper prints it.
   const bool is_own = form["place"] == "own";
-  Errors errors = is_own ? fill_premises(form) : Errors();
+  Errors errors = is_own ? write_premises(form) : Errors();
   if (!errors.empty()) return fail(std::move(errors));
   Arguments arguments;
   arguments.command = Command::advise;
@@ -206,6 +179,12 @@ Result<FormValues> form_of_requirements(const std::string& text) {
   }
   form["profile"] = needs.profile;
   form["place"] = needs.has_own_sites() ? "own" : "cloud";
+  if (needs.has_own_sites()) {
+    split_premises(needs.premises, form);
+  } else if (const auto offer = offer_of(embedded_catalogs(), needs.cloud, needs.region)) {
+    form["cloud"] = offer->cloud;
+    form["region"] = offer->region;
+  }
   return form;
 }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "scenarios/serve/controls/trip_fields.hpp"
 #include "scenarios/serve/field_change.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/text/quantity.hpp"
@@ -13,7 +14,7 @@ namespace {
 void follow_regions(std::vector<FieldChange>& changes, const std::string& regions) {
   std::vector<FieldChange> names;
   std::erase_if(changes, [&](const FieldChange& one) {
-    const std::size_t index = one.field == "rtt" ? 1 : region_index_of(one.field).value_or(0);
+    const std::size_t index = one.field == "rtt" || one.field.starts_with(trip_prefix) ? 1 : region_index_of(one.field).value_or(0);
     if (index > 0 && std::cmp_less(index, read_whole(regions).value_or(0))) names.push_back(one);
     return index > 0;
   });
@@ -23,7 +24,10 @@ void follow_regions(std::vector<FieldChange>& changes, const std::string& region
 std::vector<FieldChange> latest_of_each_field(const std::vector<FieldChange>& changes) {
   std::vector<FieldChange> latest;
   for (const FieldChange& change : changes) {
-    if (change.field != settings_field) std::erase_if(latest, [&](const FieldChange& one) { return one.field == change.field; });
+    // A region or a machine that was chosen after a cloud exists only there, so that change of the cloud must stay.
+    if (change.field == "cloud" && !latest.empty() && latest.back().field == "cloud") latest.pop_back();
+    if (change.field != settings_field && change.field != "cloud")
+      std::erase_if(latest, [&](const FieldChange& one) { return one.field == change.field; });
     latest.push_back(change);
     if (change.field == "regions") follow_regions(latest, change.value);
   }

@@ -6,9 +6,11 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/advise/offer.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
 #include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/serve/controls/trip_fields.hpp"
 #include "scenarios/text/detail/stated_load.hpp"
 
 namespace nines::scenarios::serve {
@@ -61,7 +63,10 @@ Demands demands_as_requirements(const Source& source, const analysis::Subject& s
   if (has_own_sites(scenario)) {
     add_site_demands(scenario, subject.clusters.front(), all);
     all.insert({{"halls", value_of_field("zones")}, {"round-trips", value_of_field("rtt")}});
+    for (const FieldValue& value : values)
+      if (value.name.starts_with(trip_prefix)) all[value.name] = value.value;
   } else {
+    all["cloud"] = std::ranges::count(cloud_names(), scenario.catalogs.prices) > 0 ? scenario.catalogs.prices : "";
     all["region"] = subject.clusters.front().regions.front();
   }
   return all;

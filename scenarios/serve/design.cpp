@@ -12,6 +12,7 @@
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/serve/review/json.hpp"
 #include "scenarios/text/node.hpp"
 
 namespace nines::scenarios::serve {
@@ -67,6 +68,9 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
   if (!design) return design;
   for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.what);
   if (const std::string assumed = assumptions_said(start).text; !assumed.empty()) design->notes.push_back("Some inputs are " + assumed + '.');
+  const auto deployment = read_with_data(first.basis->files, {}, start.catalogs());
+  design->own_files =
+      review::json_of(deployment ? review::own_files_of(first.basis->files, *deployment, design->source) : review::OwnFiles{.scenario = design->text()});
   return design;
 }
 
@@ -82,6 +86,7 @@ Result<OpenDesign> imported_design(const std::vector<SourceFile>& files, const S
   for (const Error& warning : deployment->warnings) design->notes.push_back(warning.what);
   design->notes.emplace_back("The comments in the scenario's text say which values were imported and which are assumed.");
   design->assumed = assumed_values_of(*deployment);
+  design->own_files = review::json_of(review::own_files_of(files, *deployment, design->source));
   return design;
 }
 

@@ -23,6 +23,7 @@ struct OpenDesign {
   Source source;
   std::vector<std::string> notes{};  // What was assumed or left out to get it.
   std::vector<AssumedValue> assumed{};
+  std::string own_files{};  // The JSON of review/own_files.hpp. It is empty unless the design has just been imported.
 
   const std::string& text() const { return source.inputs().scenario.text; }
 };

@@ -18,7 +18,9 @@
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
 #include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/serve/controls/limit_fields.hpp"
 #include "scenarios/serve/controls/other_prices.hpp"
+#include "scenarios/serve/controls/trip_fields.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/text/quantity.hpp"
 
@@ -91,7 +93,7 @@ void replace_region(Node& root, const std::string& from, const std::string& to, 
     region = regions->items.front();
   }
   if (all.size() > 1 && tree::entry(topology, "distances") != nullptr)
-    context.warning({}, "the round trips of " + from + " in 'topology.distances' now apply to " + to + ". Check them in the scenario's text");
+    context.warning({}, "the round trips of " + from + " in 'topology.distances' now apply to " + to + ". Check them");
   regions->items = std::move(all);
 }
 
@@ -174,6 +176,13 @@ void remove_leftovers(Node& root) {
     if (rest.find(tree::text_at(&region, "name")) != std::string::npos) regions->items.push_back(std::move(region));
 }
 
+// The page gives a corrected price to all candidates, also to those that do not buy the service.
+bool is_price_of_unused_service(const std::string& field, const Scenario& scenario) {
+  const std::string prices = std::string(key_prefix) + "costs.servicePrices.";
+  const auto is_meant = [&](const ServiceCount& one) { return field.starts_with(prices + one.name); };
+  return field.starts_with(prices) && std::ranges::none_of(scenario.costs.services, is_meant);
+}
+
 std::string text_of(const Node& root) {
   std::string text;
   for (const Node::Entry& entry : root.entries) text += entry.key + ": " + entry.value.written() + '\n';
@@ -221,6 +230,7 @@ std::vector<Setting> edit_cluster(Node& root, const Source& source, const std::s
 
 Result<OpenDesign> with_change(const OpenDesign& design, const std::string& field, const std::string& value, const Source& start) {
   const Source& source = design.source;
+  if (is_price_of_unused_service(field, source.scenario())) return design;
   Node root = tree_of(source);
   std::vector<Setting> settings;
   std::vector<std::string> notes = field == hours_field ? design.notes : std::vector<std::string>();  // Those of the load stay.
@@ -231,7 +241,11 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
     assume_office_hours(root, source.scenario(), notes);
   else if (field.starts_with(key_prefix) && value.empty())
     erase_key(root, field.substr(key_prefix.size()));
-  else if (field == std::string(key_prefix) + "catalogs.prices")
+  else if (field.starts_with(trip_prefix))
+    set_trip(root, field, value, context);
+  else if (field.starts_with(limit_prefix))
+    set_limit(root, source.scenario(), field, value);
+  else if (field == "cloud" || field == std::string(key_prefix) + "catalogs.prices")
     settings = change_prices(root, source, value, notes, context);
   else if (field.starts_with(key_prefix))
     settings = {{field.substr(key_prefix.size()), value}};

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstring>
-#include <set>
+#include <iterator>
 #include <utility>
 
 #include <fmt/format.h>
@@ -11,9 +11,12 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/advise/offer.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/import/helm/helm.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
+#include "scenarios/serve/controls/places.hpp"
+#include "scenarios/serve/controls/trip_fields.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -28,6 +31,7 @@ struct FieldRow {
 };
 constexpr FieldRow field_rows[] = {
     {"product", "Product", FormField::Kind::choice, "The product and its release. It brings its own timers and rules."},
+    {"cloud", "Cloud", FormField::Kind::choice, "Another cloud replaces the regions, machines and disks by similar ones."},
     {"region", "Region", FormField::Kind::choice, "Where the brokers run. It decides the prices."},
     {"regions", "Regions", FormField::Kind::count, "The number of a cloud's regions, or of your own data centres.", nullptr, 15},
     {"zones", "Zones in each", FormField::Kind::count, "The number of zones with brokers. Each has its own power and network.", nullptr, most_zones_of_a_region},
@@ -55,12 +59,14 @@ FieldValue chosen_value(const char* name, const std::string& value, std::vector<
   return {name, value, std::move(choices), std::move(said)};
 }
 
-std::vector<Choice> region_choices(const cost::PriceBook& cloud) {
-  std::vector<Choice> all;
-  all.reserve(cloud.regions.size());
-  for (const cost::Region& region : cloud.regions) all.push_back({region.name, region.name + (region.city.empty() ? "" : " (" + region.city + ')')});
-  std::sort(all.begin(), all.end(), [](const Choice& a, const Choice& b) { return a.value < b.value; });
-  return all;
+// Any other price list appears by its name while the design has it.
+FieldValue cloud_value(const Source& source) {
+  std::vector<Choice> choices = cloud_choices(source.catalogs());
+  choices.push_back({"own-hardware", "On-premises"});
+  const std::string& prices = source.scenario().catalogs.prices;
+  if (prices == no_choice) choices.push_back({no_choice, "No prices"});
+  const std::string title = cloud_title(prices);
+  return chosen_value("cloud", prices, std::move(choices), title.empty() ? "" : "on " + title);
 }
 
 // The scenario's own types, and those with a price in its region.
@@ -111,15 +117,6 @@ FieldValue target_value(const Scenario& scenario) {
   if (highest <= 0) return chosen_value("target", no_choice, std::move(choices), no_target_said);
   const std::string level = fmt::format("{:.10g}", 100 * highest);
   return chosen_value("target", level + '%', std::move(choices), "target " + level + " %");
-}
-
-// Empty unless the scenario gives one time for all regions.
-FieldValue round_trip_value(Node& root) {
-  std::set<std::string> times;
-  if (Node* distances = tree::entry(tree::entry(&root, "topology"), "distances"))
-    for (Node& one : distances->items)
-      if (joins_regions(one)) times.insert(tree::text_at(&one, "rtt") + tree::text_at(tree::entry(&one, "rtt"), "p50"));
-  return times.size() == 1 ? FieldValue{"rtt", *times.begin(), {}, *times.begin() + " apart"} : FieldValue{"rtt", ""};
 }
 
 }  // namespace
@@ -180,13 +177,14 @@ std::vector<FieldValue> field_values(const Source& source, const analysis::Subje
   const ProfileEntry* entry = source.catalogs().profile(cluster.profile_name);
   const std::string profile = entry != nullptr ? usual_name(*entry) : cluster.profile_name;
   all.push_back(chosen_value("product", profile, product_choices(source.catalogs()), profile));
+  all.push_back(cloud_value(source));
   if (const cost::PriceBook* cloud = tree::cloud_of(root, source.catalogs()))
     for (std::size_t r = 0; r < std::min(placed.regions.size(), region_fields.size()); ++r)
       all.push_back(chosen_value(region_fields.at(r), placed.regions[r], region_choices(*cloud), placed.regions[r]));
   add_count("regions", placed.regions.size(), "region");
   add_count("zones", (placed.zones + placed.regions.size() - 1) / placed.regions.size(), "zone");
   if (placed.regions.size() > 1) all.back().said = analysis::number_of(placed.zones, "zone", "zones");
-  if (placed.regions.size() > 1) all.push_back(round_trip_value(root));
+  std::ranges::move(trip_values(root, placed.regions), std::back_inserter(all));
   add_count("brokers", placed.brokers, product.words.broker);
   add_count("replicas", static_cast<std::size_t>(cluster.replication), "replica");
   if (!product.is_one_group || cluster.partitions > 1) add_count("partitions", placed.partitions, product.words.partition);

@@ -23,7 +23,7 @@ struct FormField {
   int most = 0;           // Of a count. The least is 1.
   std::string example{};  // For an empty text.
   std::string usual{};    // The value that applies while a key is not written.
-  // Of the advice. Words that say when it is shown: for a `cloud`, for `own` sites, for a load of `instances`, and under `more`.
+  // Of the advice. Words that say when it is shown: for a `cloud`, for `own` sites, for a load of `instances`, for a `third` site, and under `more`.
   std::string group{};
 };
 
@@ -31,6 +31,8 @@ struct FieldValue {
   std::string name, value;
   std::vector<Choice> choices{};
   std::string said{};  // In the name of a design: "5 brokers".
+  // A field may have several values, such as one round trip for each pair. They are named FIELD:WHICH, and this replaces the field's label.
+  std::string label{};
 };
 inline constexpr const char* no_target_said = "no target";
 inline constexpr const char* no_choice = "none";

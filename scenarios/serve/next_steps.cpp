@@ -18,6 +18,7 @@
 #include "scenarios/explain/variants.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
+#include "scenarios/serve/review/differences.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -30,12 +31,10 @@ std::string step_price(const Improvement& change, const Scenario& scenario) {
   return analysis::money_said(std::fabs(amount), currency) + (amount > 0 ? " a month more" : " a month less") + (needs_staff ? ", plus staff" : "");
 }
 
-NextStep next_step(const Improvement& change, std::string gain, const Scenario& scenario) {
-  return {.what = change.what,
-          .gains = {std::move(gain)},
-          .price = step_price(change, scenario),
-          .doubt = change.ranking && change.ranking->verdict() == Ranking::Verdict::open ? "Other failure rates could undo the gain" : "",
-          .change = {settings_field, settings_value(change.settings)}};
+NextStep next_step(const Improvement& change, std::string gain, const Source& source) {
+  NextStep step = next_step_of(change, source);
+  step.gains = {std::move(gain)};
+  return step;
 }
 
 std::string improvement_gain(const Improvement& change) {
@@ -47,14 +46,14 @@ std::string protection_gain(const Protection& protection) {
   return "recovers from a disaster in " + analysis::time_said(protection.then.elsewhere_s + protection.then.restoring_s);
 }
 
-std::vector<NextStep> cluster_steps(const std::vector<Improvement>& improvements, const std::optional<Protection>& protection, const Scenario& scenario) {
+std::vector<NextStep> cluster_steps(const std::vector<Improvement>& improvements, const std::optional<Protection>& protection, const Source& source) {
   std::vector<NextStep> steps;
   if (protection && std::ranges::none_of(improvements, &Improvement::is_protection)) {
     const Improvement change{.what = protection->what, .settings = protection->settings, .per_month = protection->per_month};
-    steps.push_back(next_step(change, protection_gain(*protection), scenario));
+    steps.push_back(next_step(change, protection_gain(*protection), source));
   }
   for (const Improvement& change : improvements) {
-    steps.push_back(next_step(change, improvement_gain(change), scenario));
+    steps.push_back(next_step(change, improvement_gain(change), source));
     if (change.is_protection && protection) steps.back().gains.push_back(protection_gain(*protection));
   }
   return steps;
@@ -83,6 +82,15 @@ int brokers_in_use(const world::Options& world) {
 
 }  // namespace
 
+NextStep next_step_of(const Improvement& change, const Source& source) {
+  return {.what = change.what,
+          .gains = {},
+          .price = step_price(change, source.scenario()),
+          .doubt = change.ranking && change.ranking->verdict() == Ranking::Verdict::open ? "Other failure rates could undo the gain" : "",
+          .change = {settings_field, settings_value(change.settings)},
+          .changes = review::changes_said(source, change.settings)};
+}
+
 Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
   const Scenario& scenario = source.scenario();
   Variants variants(Evaluator().evaluate(source, request), request, source);
@@ -91,12 +99,12 @@ Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
   NextSteps found;
   if (!analysis::verdict_of(report).obstacles.empty()) {  // The figures leave obstacles out, so other gains would mean little.
     if (const auto repaired = repair::repair_of(source, variants, request))
-      found.steps.push_back(next_step(repaired->change, repaired->still_misses ? "works, but still misses a requirement" : "removes the ✗", scenario));
+      found.steps.push_back(next_step(repaired->change, repaired->still_misses ? "works, but still misses a requirement" : "removes the ✗", source));
     found.lacks_remedy = found.steps.empty();
     return found;
   }
   const std::optional<Improvement> remedy = remedy_of(variants, source.catalogs());
-  if (remedy) found.steps.push_back(next_step(*remedy, "misses no requirement", scenario));
+  if (remedy) found.steps.push_back(next_step(*remedy, "misses no requirement", source));
   found.lacks_remedy = !remedy && analysis::verdict_of(report.expectations, {}).kind == analysis::DesignVerdict::Kind::missed;
 
   std::vector<std::vector<Improvement>> improvements;
@@ -106,7 +114,7 @@ Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
     protections.push_back(protection_of(variants, c));
   }
   for (const std::size_t c : worst_cluster_first(evaluation)) {
-    for (NextStep& step : cluster_steps(improvements[c], protections[c], scenario)) {
+    for (NextStep& step : cluster_steps(improvements[c], protections[c], source)) {
       if (scenario.clusters.size() > 1) step.what = "for " + scenario.clusters[c].name + ", " + step.what;
       if (std::ranges::count(found.steps, step.change, &NextStep::change) == 0) found.steps.push_back(std::move(step));
     }

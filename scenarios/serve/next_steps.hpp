@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "analysis/report/short_answer.hpp"
+#include "scenarios/explain/improve.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/serve/changes.hpp"
 
@@ -17,7 +18,9 @@ struct NextStep {
   std::string price;               // "38 USD a month more". Empty if it is not known.
   std::string doubt;               // Empty unless other failure rates could reverse the gain.
   FieldChange change;
+  std::vector<std::string> changes{};  // Everything that it changes: "Replicas: 2 → 3".
 };
+NextStep next_step_of(const Improvement& change, const Source& source);  // Without gains.
 
 struct NextSteps {
   std::vector<NextStep> steps;  // A remedy for missed requirements comes first, then the order is that of `nines explain`.

@@ -24,7 +24,10 @@
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/serve/candidates.hpp"
 #include "scenarios/serve/cells.hpp"
+#include "scenarios/serve/controls/assumed_prices.hpp"
 #include "scenarios/serve/controls/keys.hpp"
+#include "scenarios/serve/controls/limit_fields.hpp"
+#include "scenarios/serve/controls/places.hpp"
 #include "scenarios/serve/demands.hpp"
 #include "scenarios/serve/examples.hpp"
 #include "scenarios/serve/faults.hpp"
@@ -33,6 +36,7 @@
 #include "scenarios/serve/next_steps.hpp"
 #include "scenarios/serve/overview/design_overview.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
+#include "scenarios/serve/review/json.hpp"
 #include "scenarios/serve/tried.hpp"
 #include "scenarios/text/thousands.hpp"
 
@@ -52,7 +56,9 @@ Json list_of(const std::vector<Value>& values, Json (*json_of_one)(const Value&)
 
 Json sentence_json(const std::string& text) { return text; }
 Json choice_json(const Choice& choice) { return {{"value", choice.value}, {"text", choice.text}}; }
-Json value_json(const FieldValue& one) { return {{"name", one.name}, {"value", one.value}, {"choices", list_of(one.choices, choice_json)}}; }
+Json value_json(const FieldValue& one) {
+  return {{"name", one.name}, {"value", one.value}, {"choices", list_of(one.choices, choice_json)}, {"label", one.label}};
+}
 Json breakable_json(const Breakable& one) { return {{"group", one.group}, {"label", one.label}, {"on", one.on}}; }
 Json change_json(const FieldChange& one) { return {{"field", one.field}, {"value", one.value}}; }
 Json assumed_json(const AssumedValue& one) { return {{"field", one.field}, {"words", one.words}}; }
@@ -70,17 +76,20 @@ Json control_json(const KeyControl& one) { return {{"field", field_json(one.fiel
 Json term_json(const ExplainedTerm& one) { return {{"name", one.name}, {"meaning", one.meaning}}; }
 
 // The page shows each list as a group of fields.
-Json controls_json(const Source& source, const analysis::Report& report) {
-  const repair::Assumptions assumed = repair::assumptions_with_keys(report, source.scenario());
+Json controls_json(const Source& source, const analysis::Report& report, const std::vector<review::Finding>& findings) {
+  repair::Assumptions assumed = large_assumed_prices(source.scenario());
+  const repair::Assumptions others = repair::assumptions_with_keys(report, source.scenario());
+  assumed.words.insert(assumed.words.end(), others.words.begin(), others.words.end());
+  assumed.keys.insert(assumed.keys.end(), others.keys.begin(), others.keys.end());
   const std::vector<std::string> deciding = repair::deciding_keys(report, source.scenario()), usual = repair::usual_keys(source.scenario());
   std::vector<std::string> all = assumed.keys;
   all.insert(all.end(), deciding.begin(), deciding.end());
   all.insert(all.end(), usual.begin(), usual.end());
-  return {{"deciding", deciding},
-          {"assumed", assumed.keys},
-          {"assumptions", assumed.words},
-          {"usual", usual},
-          {"keys", list_of(controls_for(repair::keys_at(source, all)), control_json)}};
+  for (const review::Finding& one : findings) all.insert(all.end(), one.keys.begin(), one.keys.end());
+  std::erase(all, "expect");  // Each of its lines has a field.
+  std::vector<KeyControl> keys = controls_for(repair::keys_at(source, all));
+  std::ranges::move(limit_controls(source.scenario(), report), std::back_inserter(keys));
+  return {{"deciding", deciding}, {"assumed", assumed.keys}, {"assumptions", assumed.words}, {"usual", usual}, {"keys", list_of(keys, control_json)}};
 }
 
 Json required_json(const analysis::Report& report) {
@@ -99,13 +108,12 @@ Json products_with_instances(const Catalogs& catalogs) {
   return names;
 }
 
-Json step_json(const NextStep& step) {
-  return {{"what", step.what}, {"gains", list_of(step.gains, sentence_json)}, {"price", step.price}, {"doubt", step.doubt}, {"change", change_json(step.change)}};
-}
+Json step_json(const NextStep& step) { return Json::parse(review::json_of(step)); }
 
 // Null for a design that was not imported.
 Json import_json(const OpenDesign& base) {
-  return base.notes.empty() ? Json() : Json{{"notes", list_of(base.notes, sentence_json)}, {"assumed", list_of(base.assumed, assumed_json)}};
+  if (base.own_files.empty()) return {};
+  return {{"notes", list_of(base.notes, sentence_json)}, {"assumed", list_of(base.assumed, assumed_json)}, {"files", base.own_files}};
 }
 
 Json idle_json(const std::optional<IdleBrokers>& idle) {
@@ -119,6 +127,7 @@ std::vector<NamePart> name_parts(const std::vector<FieldValue>& values, const st
   std::string changed;
   for (const auto& [field, value] : changes) {
     if (field == settings_field) parts.push_back({value, settings_said(value)});
+    if (field.starts_with(limit_prefix)) parts.push_back({field, field.substr(limit_prefix.size()) + ' ' + (value.empty() ? "any" : value)});
     if (field.starts_with(key_prefix))
       parts.push_back({field, lowered(repair::key_label(field.substr(key_prefix.size()))) + ' ' +
                                   (value.empty() || value.find_first_of("{[") == 0 ? "changed" : value)});
@@ -159,6 +168,7 @@ class Exchange {
                 {"library", list_of(library_examples(), example_json)},
                 {"design_fields", list_of(design_fields(), field_json)},
                 {"advice_fields", list_of(site_.advice_fields, field_json)},
+                {"regions", Json::parse(regions_json(site_.start.catalogs()))},
                 {"advice_values", list_of(site_.advice_values, value_json)}};
   }
 
@@ -188,6 +198,8 @@ class Exchange {
     if (const auto verdict = analysis::verdict_of(report); verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
       std::erase(brief.alarms, analysis::miss_said(verdict.missed.front()));
     const analysis::Scorecard card = analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject});
+    const bool is_imported = !base->own_files.empty() || asked_.value("is_imported", false);
+    const auto findings = review::findings_in(source, evaluation, is_imported ? review::Origin::imported : review::Origin::designed);
     const auto has_chart = check_helm_product(scenario);
     return Json{{"text", opened.text()},
                 {"base", base->text()},
@@ -202,7 +214,8 @@ class Exchange {
                 {"terms", list_of(explained_terms(card), term_json)},
                 {"joined_losses", joined_losses(card)},
                 {"required", required_json(report)},
-                {"controls", controls_json(source, report)},
+                {"controls", controls_json(source, report, findings)},
+                {"findings", Json::parse(review::json_of(findings))},
                 {"requirements", demands_as_requirements(source, report.subject, values)},
                 {"demands", list_of(demands_as_changes(source), change_json)},
                 {"brief", Json::parse(answer_json(brief))},
@@ -238,6 +251,14 @@ class Exchange {
     const std::size_t count = found.size();
     found.resize(std::min(count, most_found_keys));
     return Json{{"keys", list_of(found, control_json)}, {"count", count}};
+  }
+
+  Result<Json> edits() {
+    const auto own = review::own_files_in(text_at("files"));
+    const auto before = own ? open_design(own->scenario, site_.start) : fail(own.error());
+    const auto after = before ? open_design(text_at("text"), site_.start) : fail(before.error());
+    if (!after) return fail(after.error());
+    return Json::parse(review::json_of(review::edits_for(*own, before->source, after->source), own->kind));
   }
 
   Result<Json> bare() { return file_json(rewritten(text_at("text"), design_file, {}, "")); }
@@ -376,6 +397,7 @@ constexpr std::pair<const char*, Result<Json> (Exchange::*)()> request_rows[] = 
                                                                                  {"files", &Exchange::files},
                                                                                  {"keys", &Exchange::keys},
                                                                                  {"bare", &Exchange::bare},
+                                                                                 {"edits", &Exchange::edits},
                                                                                  {"candidates", &Exchange::candidates},
                                                                                  {"requirements", &Exchange::requirements}};
 

@@ -2,6 +2,7 @@
 import {spawnSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_keyboard, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
+import {hands_of} from './hands.mjs';
 import {loss_rows, open_served, proposed, reloaded, saved_file, settled, start_server, tiles, tried_rows, view_tab} from './served.mjs';
 
 const folder = process.argv[2],
@@ -10,6 +11,7 @@ const folder = process.argv[2],
 const button = (page, name) => page.getByRole('button', {name, exact: true});
 
 const by_mouse = page => ({
+  kind: 'mouse',
   press: control => control.click(),
   open_view: name => view_tab(page, name).click(),
   more_brokers: () => button(page, 'More brokers').click(),
@@ -33,6 +35,7 @@ function by_keyboard(page) {
   }
   const with_key = async (control, key) => reach(control).then(() => page.keyboard.press(key));
   return {
+    kind: 'keyboard',
     press: control => with_key(control, 'Enter'),
     async open_view(name) {
       await reach(page.getByRole('tab', {selected: true}));
@@ -88,7 +91,7 @@ async function meeting(page, user) {
   await check_saved_scenario(page, user);
 
   await user.open_view('Advise');
-  await user.type(page.getByLabel('Region or city'), 'frankfurt');
+  await hands_of(page, user.kind).fill('#advise', {Region: 'Frankfurt (eu-central-1)'});
   await user.type(page.locator('#advice-load'), '20,000/day');
   await user.type(page.getByLabel('Budget a month'), '2500EUR');
   await user.press(button(page, 'Get advice'));

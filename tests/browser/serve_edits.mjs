@@ -1,4 +1,5 @@
 // Texts, mistakes and cancelled requests on the page of `nines serve`: node serve_edits.mjs FOLDER.
+/* global announce, keep, kept */
 import {readFileSync} from 'node:fs';
 import {check, check_accessibility, check_layout, finish, is, launch, shows, texts} from './browser.mjs';
 import {loss_rows, open_served, reloaded, saved_file, settled, start_server, tiles, tried_rows, view_tab, work_stopped} from './served.mjs';
@@ -113,7 +114,9 @@ await view_tab(page, 'Design').click();
 await done(set('Load', markup));
 await shows(page, '#design-load-about', /<img src=x/);
 await view_tab(page, 'Advise').click();
-await page.getByLabel('Region or city').fill(markup);
+// The regions are a list, so only saved work can name another one.
+await page.evaluate(region => keep({requirements: {...kept.requirements, cloud: '', region}}) ?? announce('required'), markup);
+await shows(page, '#advice-region option', /<img src=x/);
 await done(button('Get advice').click());
 await shows(page, '#advice-region-about', /<img src=x/);
 

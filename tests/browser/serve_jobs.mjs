@@ -47,7 +47,7 @@ async function two_data_centres(page, user) {
   await user.press('Get advice');
   await shows(await paper_of(page, 'advise'), '#paper h1', /^Recommended: two sites/);
   await ends_well(page, user, /^Advice: ✓/);
-  is(page, await page.locator('#design-rtt').inputValue(), '4ms', 'the round trip of the design');
+  is(page, await page.locator('[id="design-rtt:berlin,hamburg"]').inputValue(), '4ms', 'the round trip of the design');
   await user.tab('Start');
   await user.press('Camunda');
   is(page, await page.locator('#advice-place').inputValue(), 'own', 'the requirements after a look at an example');
@@ -55,7 +55,10 @@ async function two_data_centres(page, user) {
 
 async function helm_values(page, user) {
   await user.paste(own_file('values.yaml'));
-  await shows(page, '.deciding label', /^Disk size/, /^Disk type/);
+  await page.locator('.finding.obstacle').getByRole('button', {name: 'Set it yourself'}).click();
+  await shows(page, '.finding.obstacle label', /^Disk size/, /^Disk type/);
+  await proposed(page);
+  await shows(page, '.finding.obstacle .changes', /^Disk iops \(brokers\): 500\/s → 1000\/s$/);
   await shows(page, '.assumptions summary', /12 nodes/);
   await page.locator('.assumptions summary').click();
   await page.evaluate(() => scrollTo(0, 0)); // Otherwise text may lie under the tabs.
@@ -79,9 +82,9 @@ async function strimzi(page, user) {
   await user.paste(own_file('strimzi.yaml'));
   await shows(page, '#design h1', /kafka-4: 6 brokers.*12 partitions, 1 replica/);
   await shows(page, '.tiles > div', /^Without a zone▲0 MB\/s/);
-  await page.locator('.judgement > summary').click();
   is(page, (await page.locator('#design').innerText()).split('every restart of a broker').length - 1, 1, 'how often the alarm appears');
-  await user.fill('.deciding', {Replicas: '3'});
+  await page.locator('.finding.lost_data').getByRole('button', {name: 'Set it yourself'}).click();
+  await user.fill('#findings', {Replicas: '3'});
   await user.fill('.sidebar > .fields', {'Minimum in sync': '2', 'Zones in each': '3'});
   await shows(page, '.losses .was.good', /was all, no backup/);
   await shows(page, '.tiles .change', /^Better: was 0 MB\/s/);

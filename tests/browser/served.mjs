@@ -55,7 +55,7 @@ export function user_of(page) {
     // `values` are by the labels of the fields inside `part`.
     async fill(part, values) {
       for (const [label, value] of Object.entries(values)) {
-        const field = page.locator(part).getByLabel(label, {exact: true});
+        const field = page.locator(part).getByLabel(label, {exact: true}).locator('visible=true');
         if (await field.evaluate(one => one.tagName === 'SELECT')) await field.selectOption(value);
         else await field.fill(value).then(() => field.press('Tab'));
         await settled(page);

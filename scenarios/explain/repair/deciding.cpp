@@ -97,6 +97,19 @@ const KeysRow alarm_rows[] = {
      {of_cluster("raft.electionTimeout")},
      {of_cluster("raft.heartbeat"), {"rtt"}, of_pool("disk.type")}}};
 
+// The alarms of the kind `self_defeating` that have a row here get it in place of the row of their kind.
+const KeysRow self_defeating_rows[] = {
+    {"buffers", {}, {of_cluster("inSync.receiveBuffer"), of_cluster("inSync.sendBuffer"), {"rtt"}}},
+    {"controllers", {}, {{"zones"}, of_cluster("controllers.count"), of_cluster("controllers.nodePool")}},
+    {"lifetime", {}, {of_pool("disk.lifetime")}},
+    {"no_racks", {}, {of_cluster("placement"), {"zones"}}},
+    {"readiness", {}, {of_cluster("start.readyWhen"), of_cluster("start.readyAfter")}},
+    {"timers",
+     {},
+     {of_cluster("inSync.lag"), of_cluster("inSync.session"), of_cluster("inSync.heartbeat"),
+      of_cluster("client.keepAlive")}},
+    {"two_racks", {}, {{"zones"}, {"replicas"}, {"min.insync.replicas"}}}};
+
 // By the beginning of a requirement's metric. The first row that matches applies.
 const KeysRow requirement_rows[] = {
     {"backup.", {{"backups"}}},
@@ -110,6 +123,22 @@ const KeysRow requirement_rows[] = {
     {"rto", {{"recovery"}, {"regions"}, {"operations.coverage"}}},
     {"throughput", {{"brokers"}, {"partitions"}, {"machine"}}},
     {"", {{"zones"}, {"replicas"}, {"regions"}, {"recovery"}, {"operations.coverage"}, {"target"}}}};
+
+std::vector<const KeysRow*> rows_of_alarm(const analysis::Alarm& alarm) {
+  const auto is_subject = [&](const KeysRow& row) {
+    return std::ranges::count(alarm.subjects, row.about) > 0;
+  };
+  if (const auto* own = std::ranges::find_if(self_defeating_rows, is_subject);
+      own != std::end(self_defeating_rows))
+    return {own};
+  if (const auto* of_kind = std::ranges::find(alarm_rows, key_of(alarm.kind), &KeysRow::about);
+      of_kind != std::end(alarm_rows))
+    return {of_kind};
+  std::vector<const KeysRow*> rows;
+  for (const KeysRow& row : alarm_rows)
+    if (is_subject(row)) rows.push_back(&row);
+  return rows;
+}
 
 void add_new_key(const std::string& key, std::vector<std::string>& all) {
   if (std::ranges::count(all, key) == 0) all.push_back(key);
@@ -170,15 +199,13 @@ void add_fault_keys(const analysis::ClusterFigures& figures, const Scenario& sce
 
 DecidingKeys keys_of_alarm(const analysis::Alarm& alarm, const Scenario& scenario) {
   DecidingKeys keys;
-  const bool is_by_kind = std::ranges::count(alarm_rows, key_of(alarm.kind), &KeysRow::about) > 0;
+  const std::vector<const KeysRow*> rows = rows_of_alarm(alarm);
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     const Cluster& cluster = scenario.clusters[c];
     if (!alarm.cluster.empty() && alarm.cluster != cluster.name) continue;
-    for (const KeysRow& row : alarm_rows) {
-      if (is_by_kind ? key_of(alarm.kind) != row.about : std::ranges::count(alarm.subjects, row.about) == 0)
-        continue;
-      add_listed_keys(row.remedies, scenario, cluster, keys.remedies);
-      add_listed_keys(row.facts, scenario, cluster, keys.facts);
+    for (const KeysRow* row : rows) {
+      add_listed_keys(row->remedies, scenario, cluster, keys.remedies);
+      add_listed_keys(row->facts, scenario, cluster, keys.facts);
     }
     if (alarm.kind == analysis::Alarm::Kind::cannot_work) add_rule_keys(scenario, c, keys);
   }
@@ -244,18 +271,18 @@ std::vector<std::string> usual_keys(const Scenario& scenario) {
   std::vector<std::string> all;
   for (const Cluster& cluster : scenario.clusters) {
     const auto add = [&](const Keys& list) { add_listed_keys(list, scenario, cluster, all); };
-    if (scenario.clusters.size() > 1) add({{"brokers"}, {"replicas"}, {"partitions"}, {"machine"}, {"load"}});
+    if (scenario.clusters.size() > 1)
+      add({{"brokers"}, {"replicas"}, {"partitions"}, {"machine"}, {"load"}, {"catalogs.prices"}});
     add({of_pool("nodes"), of_pool("disk.size"), of_pool("disk.type"), of_pool("price")});
     if (cluster.footprint.retention > Duration{0}) add({of_cluster("footprint.retention")});
-    if (product_of(cluster).has_topics())
-      add({of_topic("replication"), of_topic("minReplicas"), of_cluster("topics")});
+    if (product_of(cluster).has_topics()) add({of_topic("replication"), of_topic("minReplicas")});
     if (product_of(cluster).counts_instances())
-      add({of_cluster("load.busyHours"), of_cluster("components.secondaryStorage"),
-           of_cluster("components.optimize"), of_cluster("components.connectors")});
+      add({of_cluster("load.busyHours"), of_cluster("components.secondaryStorage.kind"),
+           of_cluster("components.secondaryStorage.replicas"), of_cluster("components.optimize"),
+           of_cluster("components.connectors")});
     add({of_cluster("client.library"),
          {"operations.platform"},
          {"operations.coverage"},
-         {"catalogs.prices"},
          {"costs.convertTo"}});
   }
   return all;

@@ -100,6 +100,12 @@ class KeyWalk {
     std::map<std::string, const Node*> children;
     if (path == "faults")
       for (const failure::Mode& mode : source_.scenario().faults) children[path + '.' + mode.name] = nullptr;
+    if (path == "costs.servicePrices")
+      for (const ServiceCount& one : source_.scenario().costs.services)
+        children[path + '.' + one.name] = nullptr;
+    if (path == "costs.disks")
+      for (const NodePool& pool : source_.scenario().topology.pools)
+        children[path + '.' + pool.disk.type] = nullptr;
     if (written != nullptr) {
       for (const Node::Entry& entry : written->entries) children[path + '.' + entry.key] = &entry.value;
       for (const Node& item : written->items)
@@ -109,13 +115,15 @@ class KeyWalk {
     for (const auto& [child, node] : children) visit(type, node, child);
   }
 
-  // Empty unless the key takes only words.
+  // Empty unless the key takes only words, or words and a map. The keys of such a map have their own fields.
   static std::vector<std::string> words_for(const std::vector<const Schema*>& forms) {
-    if (forms.size() > 1) return {};
-    if (forms.front()->value("type", Schema()) == "boolean") return {"true", "false"};
     std::vector<std::string> words;
-    for (const Schema& word : forms.front()->value("enum", Schema::array()))
-      if (word.is_string()) words.push_back(word.get<std::string>());
+    for (const Schema* form : forms) {
+      if (form->value("type", Schema()) == "boolean" && forms.size() == 1) return {"true", "false"};
+      if (!form->contains("enum") && !form->contains("properties")) return {};
+      for (const Schema& word : form->value("enum", Schema::array()))
+        if (word.is_string()) words.push_back(word.get<std::string>());
+    }
     return words;
   }
 
@@ -182,16 +190,21 @@ std::vector<ScenarioKey> searched_keys(const Source& source, const std::string& 
 std::string key_label(const std::string& path) {
   // These paths do not say what they are.
   static const std::map<std::string, const char*> labels{
+      {"catalogs.distances", "Catalogue of round trips"},
       {"catalogs.faults", "Failure rates"},
       {"catalogs.prices", "Cloud or own hardware"},
+      {"cluster.components.secondaryStorage.kind", "Secondary storage"},
+      {"cluster.components.secondaryStorage.replicas", "Nodes of the secondary storage"},
       {"cluster.footprint.retention", "Retention"},
       {"cluster.inSync.uncleanElection", "Unclean leader election"},
       {"costs.convertTo", "Currency"},
       {"expect", "Requirements"},
       {"operations.coverage", "Hours on call"},
-      {"topology.clients", "Place of the clients"}};
+      {"topology.clients", "Place of the clients"},
+      {"topology.distances", "List of all round trips"}};
   if (const auto own = labels.find(path); own != labels.end()) return own->second;
-  for (const std::string section : {"topology.nodePools.", "cluster.topics.", "clusters.", "faults."}) {
+  for (const std::string section : {"topology.nodePools.", "cluster.topics.", "clusters.", "faults.",
+                                    "costs.servicePrices.", "costs.disks."}) {
     const std::size_t end = path.starts_with(section) ? path.find('.', section.size()) : std::string::npos;
     if (end != std::string::npos)
       return analysis::capitalized(path_in_words(path.substr(end + 1))) + " (" +

@@ -14,6 +14,7 @@ std::vector<KeyControl> controls_for(const std::vector<repair::ScenarioKey>& key
     if (key.words.empty()) continue;
     control.field.kind = FormField::Kind::choice;
     control.value.choices = {{"", key.usual.empty() ? "Default" : "Default: " + key.usual}};
+    if (key.written.starts_with('{')) control.value.choices.push_back({key.written, "With its own settings"});
     for (const std::string& word : key.words) control.value.choices.push_back({word, word});
   }
   return all;

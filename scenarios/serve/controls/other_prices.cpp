@@ -66,8 +66,9 @@ PriceMove move_to_prices(const std::string& name, const Source& source) {
   if (offer.is_own != has_own_sites(scenario))
     move.settings.push_back({"catalogs.faults", offer.is_own ? "on-prem" : "public-cloud"});
   if (!offer.is_own) move.settings.push_back({"catalogs.distances", offer.distances});
-  move.removed.insert(move.removed.end(), {"costs.services", "costs.disks", "costs.secondaryStorage.type",
-                                           "costs.secondaryStorage.disk.type", "operations.recoveryRegion"});
+  move.removed.insert(move.removed.end(),
+                      {"costs.services", "costs.servicePrices", "costs.disks", "costs.secondaryStorage.type",
+                       "costs.secondaryStorage.disk.type", "operations.recoveryRegion"});
   move.note = "Regions, machines and disks are replaced by similar ones of " + name +
               ". Managed services, own prices and the region of the backups are not carried over.";
   return move;

@@ -58,7 +58,7 @@ function advise_view(form) {
     'div',
     null,
     el('h1', null, 'What do you need?'),
-    el('p', {class: 'hint'}, 'nines searches for the cheapest installation that meets your requirements. It needs the region, or your data centres and their machines. Other fields may stay empty.'),
+    el('p', {class: 'hint'}, 'nines searches for the cheapest installation that meets your requirements. It needs the cloud and the region, or your data centres and their machines. Other fields may stay empty.'),
     el('form', {class: 'requirements', onsubmit: search}, form.node, errors, el('button', {class: 'action main'}, 'Get advice')),
     outdated,
     result,

@@ -6,11 +6,13 @@
  * @returns {Control[]}
  */
 function controls_named(design, names) {
+  /** @type {(name: string, wanted: string) => boolean} */
+  const stands_for = (name, wanted) => name === wanted || name.startsWith(`${wanted}:`);
   const own = setup.design_fields.flatMap(field =>
-    design.values.filter(value => value.name === field.name).map(value => ({field, value})),
+    design.values.filter(value => stands_for(value.name, field.name)).map(value => ({field: {...field, name: value.name}, value})),
   );
   const all = [...own, ...design.controls.keys];
-  return [...new Set(names.flatMap(name => all.filter(one => [name, `key:${name}`].includes(one.field.name))))];
+  return [...new Set(names.flatMap(name => all.filter(({field}) => stands_for(field.name, name) || field.name === `key:${name}`)))];
 }
 
 /**
@@ -52,7 +54,8 @@ function deciding_part() {
     title = el('h2'),
     node = el('div', {class: 'box deciding', hidden: true}, title, group.node);
   when('shown', (/** @type {Design} */ design) => {
-    const controls = controls_named(design, design.controls.deciding);
+    const in_findings = design.findings.flatMap(one => one.keys),
+      controls = controls_named(design, design.controls.deciding.filter(key => !in_findings.includes(key)));
     title.textContent = found.run.design_verdict.kind === 'met' ? 'What decides the warnings' : 'What decides the verdict';
     node.hidden = controls.length === 0;
     group.show(controls);
@@ -119,4 +122,4 @@ function settings_part() {
   return el('details', {class: 'settings'}, el('summary', null, 'More settings'), search_field, group.node);
 }
 
-export {assumed_part, deciding_part, settings_part, still_assumed};
+export {assumed_part, control_group, controls_named, deciding_part, settings_part, still_assumed};

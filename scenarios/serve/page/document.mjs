@@ -16,7 +16,7 @@ const family = 'nines-workbench',
  * @returns {SavedDesign}
  */
 function saved_design({letter, name, text, recipe}) {
-  const imported = recipe.imported ? {notes: recipe.imported.notes, assumed: still_assumed(recipe)} : undefined;
+  const imported = recipe.imported ? {...recipe.imported, assumed: still_assumed(recipe)} : undefined;
   return {letter, name, scenario: text, imported};
 }
 
@@ -52,7 +52,7 @@ const are_texts = values => values.every(one => typeof one === 'string');
 const is_whole_design = ({letter, name = '', scenario, imported}) =>
   are_texts([letter, name, scenario]) &&
   /^[A-Z]{1,4}$/.test(letter) &&
-  (!imported || (are_texts(imported.notes) && imported.assumed.every(one => are_texts([one.field, one.words]))));
+  (!imported || (are_texts([...imported.notes, imported.files ?? '']) && imported.assumed.every(one => are_texts([one.field, one.words]))));
 
 /**
  * @param {string} text

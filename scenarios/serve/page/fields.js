@@ -34,16 +34,17 @@ function form_field(prefix, field, help, commit) {
   input.addEventListener('change', changed);
   const node = el(
     'div',
-    {class: `field ${field.kind}`, 'data-name': field.name},
+    {class: `field ${field.kind}${field.help.length > 200 ? ' wordy' : ''}`, 'data-name': field.name},
     label,
     field.kind === 'count' ? stepper(field, input, changed) : input,
-    el('div', {id: `${id}-about`}, errors, moved, help === 'shown' && verbatim('small', null, field.help)),
+    el('div', {id: `${id}-about`}, errors, moved, help === 'shown' && field.help !== '' && verbatim('small', null, field.help)),
   );
   // The default of a key depends on the design, so `described` may be newer than `field`.
   function show(given, described = field) {
     if (field.kind === 'text') input.placeholder = described.usual ? `default: ${described.usual}` : field.example && `such as ${field.example}`;
     node.hidden = !given;
-    refill(label, field.label);
+    node.classList.toggle('labelled', Boolean(given?.label));
+    refill(label, given?.label ? verbatim('span', null, given.label) : field.label);
     moved.textContent = given?.was ? `Changed too, from ${given.was}` : '';
     if (!given || (is_edited && document.activeElement === input)) return;
     const all = given.choices.some(one => one.value === given.value) ? given.choices : [...given.choices, {value: given.value, text: given.value}],
@@ -56,12 +57,33 @@ function form_field(prefix, field, help, commit) {
 }
 
 // `show` takes the values of the fields that apply. `mark` shows each error at the field that is its source, and returns the others.
+// A value named FIELD:WHICH gets its own copy of that field, or of the field that `like` names, for as long as it is shown.
 function form_of(prefix, fields, help, commit) {
-  const all = fields.map(field => form_field(prefix, field, help, commit));
+  const own = fields.map(field => form_field(prefix, field, help, commit)),
+    copies = new Map();
+  function show(values) {
+    for (const [name, one] of copies) {
+      if (values.some(value => value.name === name)) continue;
+      one.node.remove();
+      copies.delete(name);
+    }
+    fields.forEach((field, i) => {
+      own[i].show(values.find(value => value.name === field.name));
+      let last = own[i].node;
+      for (const value of values.filter(one => one.like === field.name || one.name.startsWith(`${field.name}:`))) {
+        const copy = copies.get(value.name) ?? form_field(prefix, {...field, name: value.name}, help, commit);
+        copies.set(value.name, copy);
+        copy.show(value);
+        if (last.nextSibling !== copy.node) last.after(copy.node);
+        last = copy.node;
+      }
+    });
+  }
   return {
-    node: el('div', {class: 'fields'}, all.map(one => one.node)),
-    show: values => all.forEach(one => one.show(values.find(value => value.name === one.name))),
+    node: el('div', {class: 'fields'}, own.map(one => one.node)),
+    show,
     mark(errors = []) {
+      const all = [...own, ...copies.values()];
       for (const one of all) show_errors(one.errors, errors.filter(error => error.source === one.name));
       return errors.filter(error => !all.some(one => one.name === error.source));
     },

@@ -86,7 +86,7 @@ async function ask_design({library, text, changes, imported}, words = 'Reading t
   cancel_request();
   const known = known_designs.get(recipe_key({library, text, changes, imported}));
   if (known) return {answer: known};
-  const result = await ask('design', {library, text, changes}, words),
+  const result = await ask('design', {library, text, changes, is_imported: Boolean(imported)}, words),
     {answer} = result;
   if (!answer) return result;
   answer.recipe = {...(library ? {library} : {text: answer.base, imported: imported ?? answer.imported}), changes: answer.changes};
@@ -113,8 +113,39 @@ function ask_comparison(others) {
   return ask('compare', {points: [...kept.tried, ...others].map(one => one.point), shown, pinned}, 'Comparing');
 }
 
+// Evaluates the candidates that corrections.mjs has marked. If that is cancelled, it returns false, and the next settle() goes on.
+async function apply_corrections() {
+  const stale = kept.tried.find(one => one.corrections);
+  if (!stale?.corrections) return true;
+  const {recipe, corrections, name} = stale,
+    {answer, errors, cancelled} = await ask_design({...recipe, changes: [...recipe.changes, ...corrections]}, `Correcting ${name}`);
+  if (cancelled) return false;
+  keep({tried: kept.tried.map(one => (one.id === stale.id ? {...one, corrections: undefined} : one))});
+  if (errors) announce('answered', {origin: 'comparison', errors: [{what: `${name} could not be corrected: ${errors[0].what}`}]});
+  if (answer && answer.id !== stale.id) replace_tried(stale, answer);
+  return apply_corrections();
+}
+
+/**
+ * The new design takes over the letter and the name. If it was tried before, or the old one is shown, both stay.
+ * @type {(old: Tried, design: Design) => void}
+ */
+function replace_tried({id, name}, design) {
+  if (id !== kept.shown?.id && !tried_letter(design.id)) {
+    keep({tried: kept.tried.map(one => (one.id === id ? {...one, ...tried_entry(design)} : one))});
+  } else {
+    add_tried(design);
+    keep({tried: kept.tried.map(one => (one.id === id ? {...one, name: undefined} : one.id === design.id ? {...one, name: one.name ?? name} : one))});
+  }
+  if (kept.pinned === id) keep({pinned: design.id});
+}
+
 // It takes milliseconds. `draw` is called when it has ended, so that new figures and their differences are painted together.
 async function fetch_comparison(draw) {
+  if (kept.tried.some(one => one.corrections)) {
+    draw?.();
+    return (await apply_corrections()) ? fetch_comparison() : undefined;
+  }
   const alike = kept.tried.filter(one => one.product === kept.shown.product);
   if (!kept.is_pin_chosen) keep({pinned: (alike.find(one => one.name) ?? alike[0]).id});
   const {answer, errors} = await ask_comparison([]);

@@ -3,8 +3,11 @@ import {shown_name_field} from './candidates.mjs';
 import {picture_part} from './cluster_picture.mjs';
 import {compare_view} from './compare.mjs';
 import {assumed_part, deciding_part, settings_part} from './controls.mjs';
+import {follow_corrections} from './corrections.mjs';
 import {chart_part} from './cost_chart.mjs';
 import {save_work} from './document.mjs';
+import {edits_part} from './edits.mjs';
+import {show_findings_in} from './findings.mjs';
 import {pinning_part, verdict_part} from './heading.mjs';
 import {openers} from './opening.mjs';
 import {change_requirements, requirements_form} from './requirements.mjs';
@@ -80,7 +83,9 @@ async function start_page() {
   add_view('break', 'Break it', break_view());
   add_view('advise', 'Advise', advise_view(requirements_form()));
   add_view('compare', 'Compare', compare_view());
-  add_view('take', 'Take it away', take_view());
+  add_view('take', 'Take it away', take_view(edits_part()));
+  show_findings_in(/** @type {HTMLElement} */ (document.getElementById('findings')));
+  follow_corrections();
   if (kept.shown) show_design();
   follow_address(notice);
 }

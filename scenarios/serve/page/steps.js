@@ -1,14 +1,18 @@
 'use strict';
 // The best changes to the shown design, as buttons. The search takes longer than the design, so it runs while the page has no other request.
 
-function step_item({what, gains, price, doubt}, apply) {
-  return el(
-    'li',
-    null,
-    el('span', {class: 'what'}, tight(capital(what))),
+/**
+ * A proposed change with everything that it changes, its gains, its price, and its button.
+ * @param {Step} step
+ * @param {() => void} apply
+ */
+function step_parts({what, changes, gains, price, doubt}, apply) {
+  const changed = changes.map((one, i) => verbatim('span', null, tight(one) + (i + 1 < changes.length ? ', ' : '')));
+  return [
+    el('span', {class: 'what'}, el('b', null, tight(capital(what))), el('span', {class: 'changes'}, changed)),
     el('span', {class: 'effect'}, el('b', null, tight(capital(gains.join(', ')))), el('span', null, tight(capital(price))), el('span', null, doubt)),
     action('Apply', apply, {'aria-label': `Apply: ${reworded(what)}`}),
-  );
+  ];
 }
 
 function steps_part() {
@@ -31,7 +35,7 @@ function steps_part() {
   function show({answer, errors}) {
     if (!answer)
       return refill(body, show_errors(error_box(), errors), el('p', {class: 'searching'}, 'The search was stopped.', action('Search again', keeping_focus(search_again))));
-    const items = answer.steps.map(step => step_item(step, keeping_focus(() => kept.wanted || change_design(step.change.field, step.change.value)))),
+    const items = answer.steps.map(step => el('li', null, step_parts(step, keeping_focus(() => kept.wanted || change_design(step.change.field, step.change.value))))),
       rest = items.splice(first_steps),
       lack = answer.lacks_remedy ? 'No change that was tried is sure to remove the ✗. ' : items.length === 0 && 'No change that was tried gains enough. ';
     refill(

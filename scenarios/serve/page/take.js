@@ -20,7 +20,8 @@ function link_offer() {
   return [words, button];
 }
 
-function take_view() {
+// `edits` is the part of edits.mjs.
+function take_view(edits) {
   const [title, command, files, errors] = [el('h1'), el('div'), el('p', {class: 'hint'}), error_box()];
   // `request` makes the file from the scenario. Without one, the file is the scenario itself.
   const saver = (name, type, request) => async () => {
@@ -65,6 +66,7 @@ function take_view() {
     title,
     design_verdict(),
     figures,
+    edits.node,
     offers,
     errors,
     el('h2', null, 'The command that gives the same figures'),
@@ -76,5 +78,5 @@ function take_view() {
     el('div', {class: 'buttons'}, action('Apply', apply, {class: 'action main', title: 'Ctrl+Enter'}), action('Discard edits', editor.discard), state),
     verbatim('p', {class: 'hint'}, `Calculated by nines ${setup.version}.`),
   );
-  return {node, enter: settle};
+  return {node, enter: edits.update};
 }

@@ -4,11 +4,14 @@ type Problem = {what: string; source?: string; line?: number};
 type Answered<Answer> = {answer?: Answer; errors?: Problem[]; cancelled?: string};
 
 type Field = {name: string; label: string; help: string; kind: string; group: string};
-type FieldValue = {name: string; value: string; choices: {value: string; text: string}[]};
+type FieldValue = {name: string; value: string; choices: {value: string; text: string}[]; label?: string; like?: string};
 type Control = {field: Field; value: FieldValue};
 
 type Change = {field: string; value: string};
-type Imported = {notes: string[]; assumed: {field: string; words: string}[]};
+type Step = {what: string; changes: string[]; gains: string[]; price: string; doubt: string; change: Change};
+type Finding = {subject: string; harm: string; title: string; sentences: string[]; keys: string[]; fix: Step | null};
+// The page does not read `files`; see ../review/own_files.hpp. Work that release 0.4.0 saved lacks it.
+type Imported = {notes: string[]; assumed: {field: string; words: string}[]; files?: string};
 type Recipe = {library?: string; text?: string; imported?: Imported | null; changes: Change[]};
 
 type Tile = {label: string; figure: string; note: string};
@@ -35,6 +38,7 @@ type Design = {
   terms: {name: string; meaning: string}[];
   overview: Overview;
   controls: {deciding: string[]; assumed: string[]; assumptions: string[]; usual: string[]; keys: Control[]};
+  findings: Finding[];
   requirements: Values;
   demands: Change[];
   without_helm: string;
@@ -46,6 +50,7 @@ type Tried = Pick<Design, 'id' | 'text' | 'point' | 'product' | 'recipe'> & {
   letter: string;
   name?: string;
   from?: string;
+  corrections?: Change[]; // Those that it has not been evaluated with yet. See corrections.mjs.
 };
 
 // The answer to `compare`. `trades` says for each point what changing the shown design into it costs and buys.
@@ -88,6 +93,7 @@ type Setup = {
   design_fields: Field[];
   advice_fields: Field[];
   advice_values: FieldValue[];
+  regions: {cloud: string; value: string; text: string; city: string; nearest: Values}[];
   with_instances: string[];
 };
 

@@ -47,7 +47,12 @@ def verdict_of(design):
 def offered(design, group):
     """The names of the fields that the page shows for a group."""
     known = [one["name"] for one in design["values"]] + [one["field"]["name"] for one in design["controls"]["keys"]]
-    return [name for name in known if name.removeprefix("key:") in design["controls"][group]]
+    return [name for name in known if name.removeprefix("key:").partition(":")[0] in design["controls"][group]]
+
+
+def stands_for(names):
+    """The round trip has a field for each pair, and the list of requirements one for each line."""
+    return {"key:expect" if name.startswith("expect:") else "rtt" if name.startswith("rtt:") else name for name in names}
 
 
 class Controls(unittest.TestCase):
@@ -85,7 +90,7 @@ class Controls(unittest.TestCase):
                 self.assertEqual(verdict_of(self.design(library, sound)), "met")
                 design = self.design(library, sound, cause)
                 self.assertIn(verdict_of(design), ("missed", "unsupported", "cannot_work"))
-                self.assertIn(field, offered(design, "deciding"))
+                self.assertIn(field, stands_for(offered(design, "deciding")))
                 found = self.server.ask("explain", text=design["text"])
                 if found["lacks_remedy"] or "still misses" in found["steps"][0]["gains"][0]:
                     print("No remedy:", library, *cause)
@@ -103,12 +108,47 @@ class Controls(unittest.TestCase):
     def test_a_second_site_brings_its_round_trip(self):
         two = [("key:simulation.replications", "20"), ("regions", "2")]
         assumed = self.design("camunda-bare-metal", *two)
-        self.assertLessEqual({"rtt", "key:operations.platform"}, set(offered(assumed, "deciding")))
+        self.assertLessEqual({"rtt", "key:operations.platform"}, stands_for(offered(assumed, "deciding")))
         self.assertIn("the round trip", assumed["controls"]["assumptions"])
         self.assertNotIn("aws", " ".join(assumed["notes"]))
         given = self.design("camunda-bare-metal", *two, ("rtt", "4ms"), ("key:operations.platform", "kubernetes"))
         self.assertEqual((verdict_of(given), offered(given, "deciding")), ("met", []))
         self.assertEqual(self.design(ETCD, ("regions", "2"), ("rtt", "4ms"), ("regions", "1"))["changes"], [])
+
+    def test_each_pair_of_regions_has_its_round_trip(self):
+        def trips(*pairs):
+            values = self.design(ETCD, ("regions", "3"), *pairs)["values"]
+            return {one["name"]: one["value"] for one in values if one["name"].startswith("rtt")}
+        first, second, third = trips()
+        self.assertEqual(trips(("rtt", "30ms"), (second, "2ms")), {first: "30ms", second: "2ms", third: "30ms"})
+        self.assertEqual(trips(("rtt", "30ms"), (third, "")), {first: "30ms", second: "30ms", third: ""})
+        self.assertEqual(self.design(ETCD, (first, "2ms"))["changes"], [])  # It has only one of the two regions.
+        [error] = self.server.refusal("design", library=ETCD, changes=changes(("regions", "3"), (first, "near")))
+        self.assertEqual((error["source"], error["what"]), (first, "expected a round-trip time such as 4ms, not 'near'"))
+
+    def test_a_missed_requirement_has_a_field_for_its_limit(self):
+        strict = ("key:expect", "[uptime.all >= 99.9%, cost.month <= 300 USD]")
+        self.assertIn("expect:cost.month <=", offered(self.design(CAMUNDA, strict), "deciding"))
+        for limit, count in (("5000 USD", 2), ("", 1)):
+            design = self.design(CAMUNDA, strict, ("expect:cost.month <=", limit))
+            self.assertEqual((verdict_of(design), len(design["required"])), ("met", count))
+
+    def test_a_region_that_was_chosen_in_one_cloud_moves_to_the_next(self):
+        design = self.design(ETCD, ("cloud", "azure"), ("region", "germanywestcentral"), ("cloud", "gcp"))
+        self.assertIn("europe-west3", design["title"])
+        self.assertEqual(self.design(ETCD, ("cloud", "azure"), ("cloud", "aws"))["changes"], [])
+
+    def test_a_file_of_requirements_fills_the_plain_fields(self):
+        text = """kind: Requirements
+load: 5/s
+sites: {berlin: {halls: 2}, leipzig: {small: true}, hamburg: {halls: 3}}
+round-trips: [{between: [berlin, hamburg], rtt: 6ms}, {between: [leipzig, berlin], rtt: 3.5ms}, {between: [hamburg, leipzig], rtt: 8ms}]
+machines: {large: {cores: 8, memory: 32GiB, price: 250 EUR/month}}
+"""
+        values = self.server.ask("requirements", text=text)["values"]
+        expected = {"sites": "berlin, hamburg, leipzig", "halls": "2, 3, 1", "small-site": "true", "rtt:berlin,leipzig": "3.5ms", "price": "250 EUR"}
+        self.assertEqual({name: values[name] for name in expected}, expected)
+        self.assertEqual([value for value in values.values() if value.startswith(("{", "["))], [])
 
     def test_each_price_list_gives_a_whole_bill(self):
         for name in ("azure", "gcp", "own-hardware"):
@@ -123,6 +163,7 @@ class Controls(unittest.TestCase):
             shown = [(one["field"]["name"], one["value"]["value"]) for one in keys]
             self.assertEqual(self.design(library, *shown)["id"], design["id"])
             for one in keys:
+                self.assertFalse(one["field"]["kind"] == "text" and one["value"]["value"].startswith(("{", "[")), one["field"]["name"])
                 self.assertNotRegex(one["field"]["help"], "^$|--|'nines ", one["field"]["name"])
 
     def test_a_topic_has_its_own_keys(self):

@@ -84,8 +84,8 @@ class Served(unittest.TestCase):
             self.assertRegex(printed, re.escape(f"{failure} {once_in} {requests.partition(' (')[0]}") + rf"( \([\w -]+\)?)? {re.escape(data)}")
 
     def test_every_field_changes_the_design_and_the_saved_text_gives_its_figures(self):
-        wanted = {"product": "camunda-8.8", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5", "partitions": "2",
-                  "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h", "recovery": "warm", "target": "99.9%"}
+        wanted = {"product": "camunda-8.8", "cloud": "aws", "region": "eu-central-1", "regions": "1", "zones": "2", "brokers": "5", "replicas": "5",
+                  "partitions": "2", "machine": "m6i.large", "load": "20,000/day", "tasks": "10", "backups": "1h", "recovery": "warm", "target": "99.9%"}
         elsewhere = ("region2", "region3", "rtt", "min.insync.replicas", "acks")  # They need other designs: see workbench_test.py.
         self.assertEqual(list(wanted), [field["name"] for field in self.start["design_fields"] if field["name"] not in elsewhere])
         design = self.changed(**wanted)
