@@ -26,4 +26,5 @@ offline sh "$here/serve_test.sh"
 offline sh "$here/own_cluster_test.sh"
 offline sh "$here/overview_test.sh"
 offline env HOME="$saved" node "$here/serve_overview.mjs" "$saved" firefox
+offline sh "$here/forms_test.sh"
 offline env HOME="$saved" node "$here/serve_jobs.mjs" firefox
