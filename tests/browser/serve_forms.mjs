@@ -99,7 +99,7 @@ async function sites(page, user) {
   await user.press('Get advice');
   const paper = await paper_of(page, 'advise');
   await shows(paper, first_sheet('.required'), /munich to augsburg 32 ms.*munich to dublin 32 ms.*augsburg to dublin 30 ms/);
-  await shows(paper, '#paper .trips', /munich ↔ augsburg: 32 ms/);
+  await shows(paper, '#paper .distances', /munich ↔ augsburg: 32 ms/);
   await user.press('Change this design further');
   writeFileSync(
     `${folder}/needs.yaml`,

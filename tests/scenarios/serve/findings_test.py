@@ -149,6 +149,7 @@ class Findings(unittest.TestCase):
         others = {one["at"]["role"] for one in answer["others"]}
         # These have no key in the files, and the list says so.
         excused = {"backups"} | ({"zone"} if "cluster.spread" in others else set())
+        excused |= {"conditional-disk"} if "topology.nodePools.brokers.disk.size" in others else set()
         self.assertLessEqual(set(subjects_of(again)) - set(subjects_of(design)), excused, edited.text())
         is_for_all_topics = "topics:" not in design["text"] + again["text"]
         for name in ["brokers", "partitions", "replicas"] + ["min.insync.replicas"] * is_for_all_topics:

@@ -30,7 +30,7 @@ function other_parts(picture, zones = []) {
 /** @param {{from: string, to: string, time: string}[]} trips Stored results of earlier releases have none. */
 function trip_list(trips) {
   const item = (/** @type {typeof trips[number]} */ {from, to, time}) => el('li', null, `${from} ↔ ${to}: `, el('b', null, tight(time)));
-  return trips.length > 0 && el('ul', {class: 'trips', 'aria-label': 'Round trips'}, trips.map(item));
+  return trips.length > 0 && el('ul', {class: 'distances', 'aria-label': 'Round trips'}, trips.map(item));
 }
 
 // Shows a limited number of regions and zones, so that it fits on the paper.
