@@ -36,7 +36,7 @@ async function advice() {
   await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1/);
   await shows(page, '#paper .alarms li', /The whole installation has \d+ machines and costs [\d,]+ USD a month, or [\d,]+ USD a year\./);
   await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks, 154\/s with the margin; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
-  await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in us-east-1$/);
+  await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in Virginia \(us-east-1\) on AWS$/);
   await row_says(page, 'Verdict', /^✓ met, but some clients need 2\.6 minRecommended/);
   await row_says(page, 'Cost a month, only the brokers', /^\d+ USD[\d,]+ USD a year$/);
   await row_says(page, 'Region destroyed', /^all fail for [\d.]+ (min|h) \(restore\)up to 24 h of data lost$/);
