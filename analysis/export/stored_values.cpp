@@ -8,6 +8,7 @@
 
 #include <boost/algorithm/hex.hpp>
 
+#include "analysis/export/stored_wording.hpp"
 #include "analysis/export/utf8.hpp"
 
 namespace nines::analysis {
@@ -77,11 +78,13 @@ Provenance read_provenance(hdf5::Reader& reader) {
 }
 
 void write_alarms(LabelledFile& file, const std::string& group, const std::vector<Alarm>& alarms) {
-  std::vector<std::string> kinds, clusters, texts, subjects;
+  std::vector<std::string> kinds, clusters, texts, facts, summaries, subjects;
   for (const Alarm& alarm : alarms) {
     kinds.emplace_back(key_of(alarm.kind));
     clusters.push_back(alarm.cluster);
     texts.push_back(alarm.text);
+    facts.push_back(alarm.parts().fact);
+    summaries.push_back(alarm.parts().summary);
     std::string& words = subjects.emplace_back();
     for (const std::string& subject : alarm.subjects) words += (words.empty() ? "" : " ") + subject;
   }
@@ -90,6 +93,8 @@ void write_alarms(LabelledFile& file, const std::string& group, const std::vecto
   file.variable({group + "/kind", {"alarm"}, "kind of the alarm", "", {}}, kinds);
   file.variable({group + "/cluster", {"alarm"}, "name of the cluster; empty for the whole scenario", "", {}}, clusters);
   file.variable({group + "/text", {"alarm"}, "the alarm as a sentence", "", {}}, texts);
+  file.variable({group + "/fact", {"alarm"}, "the text without its hints on options and keys", "", {}}, facts);
+  file.variable({group + "/summary", {"alarm"}, "the part of the fact that a verdict quotes", "", {}}, summaries);
   file.variable({group + "/subjects", {"alarm"}, "keys that tell alarms of one kind apart, separated by spaces", "", {}}, subjects);
 }
 
@@ -99,12 +104,18 @@ std::vector<Alarm> read_alarms(hdf5::Reader& reader, const std::string& group) {
   const auto kinds = reader.texts(group + "/kind");
   const auto clusters = reader.texts(group + "/cluster", kinds.size()), texts = reader.texts(group + "/text", kinds.size());
   const auto subjects = reader.has(group + "/subjects") ? reader.texts(group + "/subjects", kinds.size()) : std::vector<std::string>(kinds.size());
+  const bool has_parts = reader.has(group + "/fact");
+  const auto parts_called = [&](const char* name) { return has_parts ? reader.texts(group + name, kinds.size()) : texts; };
+  const auto facts = parts_called("/fact"), summaries = parts_called("/summary");
   for (std::size_t i = 0; i < kinds.size(); ++i) {
-    std::istringstream words(subjects[i]);
-    if (const auto kind = alarm_kind_of(kinds[i]))
-      all.push_back({*kind, clusters[i], texts[i], {std::istream_iterator<std::string>(words), {}}});
-    else
+    const auto kind = alarm_kind_of(kinds[i]);
+    if (!kind) {
       reader.lack(group + "/kind");
+      continue;
+    }
+    const Wording parts = has_parts ? stored_wording(texts[i], facts[i], summaries[i]) : wording_of_old_alarm(*kind, texts[i]);
+    std::istringstream words(subjects[i]);
+    all.push_back(worded_alarm(*kind, clusters[i], parts, {std::istream_iterator<std::string>(words), {}}));
   }
   return all;
 }

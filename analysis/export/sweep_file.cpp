@@ -213,7 +213,8 @@ void SweepFile::put_alarms(std::uint64_t point, const std::vector<Alarm>& alarms
       alarm_point_ = file_.column({"point_alarms/point", {"raised"}, "number of the point; the last axis varies fastest", "", {}}, Type::int64, {});
       alarm_index_ = file_.column({"point_alarms/index", {"raised"}, "index along `alarm`", "", {}}, Type::int32, {});
     }
-    const auto known = alarms_.try_emplace({alarm.kind, alarm.cluster, alarm.text}, static_cast<std::int64_t>(alarms_.size())).first;
+    const auto [known, is_new] = alarms_.try_emplace({alarm.kind, alarm.cluster, alarm.text}, static_cast<std::int64_t>(alarms_.size()));
+    if (is_new) alarm_wordings_.push_back(alarm.parts());
     file_.append(alarm_point_, std::array{static_cast<std::int64_t>(point)});
     file_.append(alarm_index_, std::array{known->second});
     kinds.insert(alarm.kind);
@@ -235,7 +236,10 @@ void SweepFile::finish_texts() {
   }
   if (alarms_.empty()) return;
   std::vector<Alarm> alarms(alarms_.size());
-  for (const auto& [alarm, index] : alarms_) alarms[static_cast<std::size_t>(index)] = {std::get<0>(alarm), std::get<1>(alarm), std::get<2>(alarm)};
+  for (const auto& [alarm, index] : alarms_) {
+    const auto at = static_cast<std::size_t>(index);
+    alarms[at] = worded_alarm(std::get<0>(alarm), std::get<1>(alarm), alarm_wordings_[at]);
+  }
   file_.dimension("point_alarms/raised", alarm_rows_);
   write_alarms(file_, "point_alarms", alarms);
 }

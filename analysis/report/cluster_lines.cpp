@@ -96,8 +96,11 @@ AnswerLine availability_line(const ClusterFigures& figures) {
     return line;
   }
   if (down != nullptr && down->high) line.words += ": at most " + time_said(60 * *down->high) + " of downtime a year";
-  if (!up->value && up->low)
-    line.words += up->origin == Origin::approximated ? " (the solver has only this bound, so use --method simulate)" : " (95 % bound: no outage was seen)";
+  if (up->value || !up->low) return line;
+  if (up->origin == Origin::approximated)
+    line.set_words(line.words + " (the solver has only this bound" + as_hint(", so use --method simulate") + ")");
+  else
+    line.words += " (95 % bound: no outage was seen)";
   return line;
 }
 
@@ -144,7 +147,7 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
 AnswerLine layout_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Layout", .words = {}};
   if (figures.cluster.layout == Subject::Cluster::Layout::pinned)
-    line.words = figures.cluster.words.say("assumes {broker}s pinned to zones; if not, set 'spread: scheduler'");
+    line.set_words(figures.cluster.words.say("assumes {broker}s pinned to zones") + as_hint("; if not, set 'spread: scheduler'"));
   if (figures.cluster.layout == Subject::Cluster::Layout::median) line.words = "the figures are those of the scheduler's median layout";
   return line;
 }
@@ -265,11 +268,12 @@ AnswerLine retention_line(const ClusterFigures& figures) {
   const std::optional<Disasters::Retention>& retention = figures.cluster.disasters.retention;
   if (!retention) return {};
   const std::string needed = time_said(retention->needed_s);
-  if (!retention->kept_s) return {"Backups", "assumed to reach back the " + needed + " until a mistake is noticed; set 'costs.backups.kept'"};
+  if (!retention->kept_s)
+    return worded_line("Backups", "assumed to reach back the " + needed + " until a mistake is noticed" + as_hint("; set 'costs.backups.kept'"));
   const std::string reach = "reach back up to " + time_said(*retention->kept_s);
   if (retention->is_enough)
     return {"Backups", reach + "; a mistake is assumed to be undone after " + needed + ", and the work since then is lost too"};
-  return {"Backups", reach + ", but a mistake needs one that is " + needed + " old: raise 'costs.backups.kept'", AnswerLine::Mark::bad};
+  return worded_line("Backups", reach + ", but a mistake needs one that is " + needed + " old" + as_hint(": raise 'costs.backups.kept'"), AnswerLine::Mark::bad);
 }
 
 bool requires_recovery(const std::vector<Expectation>& requirements) {
@@ -317,7 +321,7 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
       std::string("fault rates or durations behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
   if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
-  return AnswerLine{"Assumed", words + "; set yours in 'faults:' or use 'nines fit'"};
+  return worded_line("Assumed", words + as_hint("; set yours in 'faults:' or use 'nines fit'"));
 }
 
 void add_line(AnswerLine line, std::vector<AnswerLine>& lines) {

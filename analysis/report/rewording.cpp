@@ -96,9 +96,11 @@ std::string reworded(std::string_view text, const ProductWords& words) {
 ShortAnswer reworded(ShortAnswer answer, const ProductWords& words) {
   const auto one = [&](std::string& text) { text = reworded(text, words); };
   for (auto* texts : {&answer.alarms, &answer.sentences, &answer.table.notes, &answer.losses.notes}) std::ranges::for_each(*texts, one);
+  const auto of_part = [&](const std::string& part) { return reworded(part, words); };
+  for (Wording& parts : answer.wordings) parts = parts.changed(of_part);
   for (AnswerLine& line : answer.lines) {
     one(line.figure);
-    one(line.words);
+    line.set_words(line.parts().changed(of_part));
   }
   for (AnswerTable::Heading& heading : answer.table.headings) one(heading.title);
   return answer;

@@ -234,17 +234,18 @@ std::string verdict_text(const DesignVerdict& verdict) {
   return std::ssize(scope.left_out) > of_whole ? text + " (partly judged)" : text;
 }
 
-std::string verdict_said(const DesignVerdict& verdict) {
-  std::string words;
-  const auto add = [&](const std::string& sentence) { words += (words.empty() || sentence.empty() ? "" : " ") + sentence; };
-  for (const std::string& sentence : left_out_said(verdict.scope.left_out)) add(sentence);
+Wording verdict_wording(const DesignVerdict& verdict, ObstacleWords obstacles) {
+  Wording words;
+  const auto add = [&](const Wording& sentence) { words += (words.text.empty() || sentence.text.empty() ? "" : " ") + sentence; };
+  for (const Wording& sentence : left_out_wordings(verdict.scope.left_out)) add(sentence);
   if (verdict.is_met()) add(met_said(verdict));
-  if (verdict.is_met()) add(caveats_said(verdict.scope).text);
-  for (const Alarm& alarm : verdict.obstacles)
-    add(alarm.text.substr(0, alarm.kind == Alarm::Kind::unsupported ? alarm.text.size() : std::min(alarm.text.size() - 1, alarm.text.find(". ")) + 1));
+  if (verdict.is_met()) add(caveats_said(verdict.scope));
+  for (const Alarm& alarm : verdict.obstacles) add(obstacles == ObstacleWords::all ? alarm.parts() : alarm.parts().summary);
   add(misses_said(verdict.missed, Verdict::failed));
   add(misses_said(verdict.missed, Verdict::undecided));
   return words;
 }
+
+std::string verdict_said(const DesignVerdict& verdict) { return verdict_wording(verdict).text; }
 
 }  // namespace nines::analysis

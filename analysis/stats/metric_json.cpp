@@ -44,7 +44,10 @@ Json json_of(const Metrics& metrics, WholeNumbers whole) {
 template <class Json>
 Json json_of(const std::vector<Alarm>& alarms) {
   auto all = Json::array();
-  for (const Alarm& alarm : alarms) all.push_back({{"kind", key_of(alarm.kind)}, {"cluster", alarm.cluster}, {"text", alarm.text}});
+  for (const Alarm& alarm : alarms) {
+    const Wording parts = alarm.parts();
+    all.push_back({{"kind", key_of(alarm.kind)}, {"cluster", alarm.cluster}, {"text", alarm.text}, {"fact", parts.fact}, {"summary", parts.summary}});
+  }
   return all;
 }
 

@@ -68,8 +68,8 @@ std::string money_text(double amount, const std::string& currency) {
   return analysis::grouped(static_cast<std::uint64_t>(std::llround(amount))) + ' ' + currency;
 }
 
-std::string missing_prices(const Needs& needs, const Offer& offer) {
-  if (offer.is_own) return "The machines have no prices, so the cost is missing. Give them under topology.machines.";
+Wording missing_prices(const Needs& needs, const Offer& offer) {
+  if (offer.is_own) return "The machines have no prices, so the cost is missing." + as_hint(" Give them under topology.machines.");
   return "No prices are known for " + needs.region + ", so the cost is missing" +
          (needs.machine.empty() ? " and the machines were chosen by their number of cores." : ".");
 }
@@ -413,33 +413,34 @@ std::optional<std::uint64_t> Adviser::choose() {
   return cheapest && hourly_ ? lowest_total(*cheapest) : cheapest;
 }
 
-std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
+std::vector<Wording> Adviser::missed_by(const Confirmation& found) const {
   const Candidate& choice = found.candidate;
-  std::vector<std::string> missed;
+  std::vector<Wording> missed;
   const Aim aim = this->aim();
   const auto allowed = [&](std::uint64_t design) { return is_allowed(design); };
   if (choice.figures.healthy < aim.peak_per_s && prices_->find({.per_s = aim.peak_per_s}, allowed, allowed))
-    missed.push_back(fmt::format("This design carries {}, and the load needs {} with its margin.", load_amount(choice.figures.healthy, needs_),
-                                 load_amount(aim.peak_per_s, needs_)));
+    missed.emplace_back(fmt::format("This design carries {}, and the load needs {} with its margin.", load_amount(choice.figures.healthy, needs_),
+                                    load_amount(aim.peak_per_s, needs_)));
   else if (choice.figures.healthy < aim.peak_per_s)
-    missed.push_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
-                     load_amount(aim.peak_per_s, needs_) + ". This one comes closest, with " + load_amount(choice.figures.healthy, needs_) +
-                     ": divide the load among several clusters" +
-                     (needs_.start && !needs_.only.empty() ? ", or leave out --only."
-                      : needs_.machine.empty()             ? "."
-                                                           : ", or choose a larger --machine."));
+    missed.emplace_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
+                        load_amount(aim.peak_per_s, needs_) + ". This one comes closest, with " + load_amount(choice.figures.healthy, needs_) +
+                        ": divide the load among several clusters" +
+                        as_hint(needs_.start && !needs_.only.empty() ? ", or leave out --only"
+                                : needs_.machine.empty()             ? ""
+                                                                     : ", or choose a larger --machine") +
+                        ".");
   if (const auto& all = choice.design.installation; all != nullptr && all->is_too_small())
     missed.emplace_back("No storage on offer is large enough: keep less history, choose another storage, or divide the load among several clusters.");
   if (!offer_.has_prices)
-    missed.push_back(missing_prices(needs_, offer_));
+    missed.emplace_back(missing_prices(needs_, offer_));
   else if (choice.figures.cost > aim.cost)
-    missed.push_back("The budget is too small: this design costs " + money_text(choice.figures.cost, offer_.currency) + " a month, not " +
-                     money_text(aim.cost, offer_.currency) + '.');
+    missed.emplace_back("The budget is too small: this design costs " + money_text(choice.figures.cost, offer_.currency) + " a month, not " +
+                        money_text(aim.cost, offer_.currency) + '.');
   const double up = 1 - choice.down_minutes / minutes_a_year;
   const bool is_down_too_long = up < std::max(aim.uptime, aim.promise);
   if (is_down_too_long)
-    missed.push_back("The cluster is expected to be available " + analysis::percent_up(up) + " of the time, not " +
-                     analysis::level_text(std::max(aim.uptime, aim.promise)) + ". 'nines explain' shows what takes the rest.");
+    missed.emplace_back("The cluster is expected to be available " + analysis::percent_up(up) + " of the time, not " +
+                        analysis::level_text(std::max(aim.uptime, aim.promise)) + '.' + as_hint(" 'nines explain' shows what takes the rest."));
   for (const auto& [line, judged] : found.open) {
     const Requirement stated = requirement_of(line, cluster_of(needs_));
     const bool is_on_uptime = stated == Requirement::uptime || stated == Requirement::promise;
@@ -447,7 +448,7 @@ std::vector<std::string> Adviser::missed_by(const Confirmation& found) const {
                          : judged.metric == analysis::named::throughput_healthy ? choice.figures.healthy < aim.peak_per_s
                                                                                 : is_on_uptime && is_down_too_long;
     if (!is_said && !(is_on_clients_rto(judged.metric) && follows_from_another(judged, choice.verdict.missed)))
-      missed.push_back(analysis::miss_said(judged));
+      missed.emplace_back(analysis::miss_said(judged));
   }
   return missed;
 }
@@ -508,10 +509,10 @@ Advice Adviser::advise(Detail detail) {
   const std::vector<LoadStudy::Disk> disks = study.filling_disks();
   advice.disk_lasts_s = seconds(disks.empty() ? Duration::max() : disks.front().rejects_after);
   advice.exports = study.deployment().service.exported > 0;
-  advice.missed = missed_by(found);
+  for (const Wording& missed : missed_by(found)) advice.missed.push_back(noted(missed, advice.wordings));
   if (!needs_.start && !offer_.is_own) advice.estimated_trips = estimated_trips(advice.choice->design.site, offer_, *catalogs_);
   if (needs_longer_simulation(advice.choice->index))
-    advice.missed.emplace_back("The simulation is too short to decide: raise simulation.replications in the scenario.");
+    advice.missed.push_back(noted("The simulation is too short to decide" + as_hint(": raise simulation.replications in the scenario") + ".", advice.wordings));
   if (!advice.fits && found.fits)
     advice.missed.push_back(fmt::format("This design has too little reserve in uptime or capacity{}.",
                                         cluster_of(needs_).empty() ? "" : ", for this cluster or for others on its machines"));

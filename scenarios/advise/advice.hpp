@@ -217,7 +217,7 @@ class Adviser {
   void add_warnings(Advice& advice);
   void add_recovery_warnings(Advice& advice) const;
   std::optional<double> cost_with_usual_tasks(const Design& choice) const;
-  std::vector<std::string> missed_by(const Confirmation& found) const;
+  std::vector<Wording> missed_by(const Confirmation& found) const;
   static constexpr std::size_t most_refuted = 5;  // Designs that their full evaluation may refute before the search ends.
 
   const Catalogs* catalogs_;

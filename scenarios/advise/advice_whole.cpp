@@ -44,11 +44,11 @@ std::vector<Shortfall> below_target(const Evaluation& evaluation, std::size_t cl
 }
 
 // Empty unless the brokers survive a zone and their clients do not.
-std::string zone_warning(const Evaluation& design, std::size_t cluster) {
+Wording zone_warning(const Evaluation& design, std::size_t cluster) {
   const auto survives = design.metric(cluster, analysis::named::survives_zone), outage = design.metric(cluster, zone_outage_metric);
   if (!survives || survives->value != 1.0 || !outage || outage->value <= seconds(longest_zone_outage)) return {};
-  return fmt::format("The brokers survive a lost zone, but requests fail for {} ({}). 'nines explain' says what helps.",
-                     analysis::time_said(outage->value.value_or(0)), outage->detail);
+  return fmt::format("The brokers survive a lost zone, but requests fail for {} ({}).", analysis::time_said(outage->value.value_or(0)), outage->detail) +
+         as_hint(" 'nines explain' says what helps.");
 }
 
 }  // namespace
@@ -151,12 +151,13 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
 void Adviser::add_warnings(Advice& advice) {
   const Candidate& choice = advice.choice.value();
   const auto money = [&](double amount) { return analysis::money_said(amount, offer_.currency); };
+  const auto warn = [&](const Wording& words) { advice.warnings.push_back(noted(words, advice.wordings)); };
   if (!offer_.caveat.empty()) advice.warnings.push_back(offer_.caveat);
   if (advice.whole && !needs_.start && !needs_.business.describes_process()) {
     const auto cost = cost_with_usual_tasks(choice.design);
-    advice.warnings.push_back("Each process is assumed to have one task. With ten, Camunda's rule of thumb, " +
-                              (cost ? "the whole installation costs about " + money(*cost) + " a month" : std::string("it needs a much larger cluster")) +
-                              ". Give --tasks or --bpmn.");
+    warn("Each process is assumed to have one task. With ten, Camunda's rule of thumb, " +
+         (cost ? "the whole installation costs about " + money(*cost) + " a month" : std::string("it needs a much larger cluster")) + "." +
+         as_hint(" Give --tasks or --bpmn."));
   }
   if (advice.whole && advice.fits) {
     std::vector<std::string> below;
@@ -168,19 +169,18 @@ void Adviser::add_warnings(Advice& advice) {
   }
   if (needs_.business.downtime_cost && !offer_.has_prices)
     advice.warnings.emplace_back("The cost of downtime does not change this advice, because there are no prices to weigh it against.");
-  if (const std::string warning = zone_warning(*choice.evaluation, choices_.cluster); !warning.empty()) advice.warnings.push_back(warning);
+  if (const Wording warning = zone_warning(*choice.evaluation, choices_.cluster); !warning.text.empty()) warn(warning);
   const double budget = aim().cost;
   if (advice.whole && advice.whole->figures.cost > budget && choice.figures.cost <= budget)
-    advice.warnings.push_back(
-        fmt::format("The whole installation costs {} a month, which is more than the budget of {}. To apply the budget to it, add --whole.",
-                    money(advice.whole->figures.cost), money(budget)));
+    warn(fmt::format("The whole installation costs {} a month, which is more than the budget of {}.", money(advice.whole->figures.cost), money(budget)) +
+         as_hint(" To apply the budget to it, add --whole."));
   const auto capacity = choice.evaluation->metric(choices_.cluster, analysis::named::throughput_healthy);
   const double low = capacity ? capacity->band_low.value_or(choice.figures.healthy) : choice.figures.healthy;
   const double needed = needs_.peak_per_s ? needs_.peak() : needs_.load();
   if (advice.fits && low < needed * (1 - 1e-9))
     advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}.{}", load_amount(low, needs_),
                                           load_amount(needed, needs_), needs_.no_margin ? "" : " No design on offer has one."));
-  for (const Error& warning : design_warnings(choice.evaluation->scenario())) advice.warnings.push_back(analysis::capitalized(warning.what) + '.');
+  for (const Error& warning : design_warnings(choice.evaluation->scenario())) warn(warning.parts().changed(analysis::capitalized) + ".");
 }
 
 void Adviser::add_recovery_warnings(Advice& advice) const {
@@ -202,8 +202,10 @@ void Adviser::add_recovery_warnings(Advice& advice) const {
   if (!needs_.recovery || !advice.whole || choice.design.installation != nullptr) return;
   if (const auto rto = advice.whole->evaluation->metric(choices_.cluster, analysis::named::rto);
       rto && rto->value > seconds(*needs_.recovery) && advice.fits)
-    warnings.push_back(fmt::format("With {} of history, the recovery takes {}. To apply the RTO to that, add --whole.",
-                                   analysis::exact_time_said(seconds(needs_.business.kept())), analysis::time_said(rto->value.value_or(0))));
+    warnings.push_back(noted(fmt::format("With {} of history, the recovery takes {}.", analysis::exact_time_said(seconds(needs_.business.kept())),
+                                         analysis::time_said(rto->value.value_or(0))) +
+                                 as_hint(" To apply the RTO to that, add --whole."),
+                             advice.wordings));
 }
 
 }  // namespace nines::scenarios

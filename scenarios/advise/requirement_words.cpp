@@ -40,20 +40,21 @@ std::string stated_said(const StatedLoad& load, const Needs& needs) {
   return count_said(load.count) + ' ' + what + (unit == units.end() ? '/' + load.unit : unit->second);
 }
 
-std::string load_line(const Needs& needs) {
+Wording load_line(const Needs& needs) {
   const Business& business = needs.business;
   const LoadProfile profile = profile_of(needs);
   std::string words = business.load ? stated_said(*business.load, needs) : "";
   if (business.load && business.load->unit_s > seconds(24h))
     words += fmt::format(", or {} on each of {:.0f} days", count_said(profile.per_day), profile.days);
   if (business.busiest_day) words += fmt::format("{}{} on the busiest day", words.empty() ? "" : "; ", count_said(*business.busiest_day));
+  Wording line = words;
   if (profile.hours < 24)
-    words += fmt::format(", in {:g} hours", profile.hours);
+    line += fmt::format(", in {:g} hours", profile.hours);
   else if (business.load && business.load->unit_s >= seconds(24h) && !business.busy_hours)
-    words += ", around the clock (else give --busy-hours)";
-  words += ": " + analysis::throughput_said(needs.load(), load_words(needs));
-  if (business.describes_process()) words += " and " + analysis::rate_number(needs.load() * business.tasks_each()) + " tasks/s";
-  return words;
+    line += ", around the clock" + as_hint(" (else give --busy-hours)");
+  line += ": " + analysis::throughput_said(needs.load(), load_words(needs));
+  if (business.describes_process()) line += " and " + analysis::rate_number(needs.load() * business.tasks_each()) + " tasks/s";
+  return line;
 }
 
 std::string process_line(const Needs& needs) {
@@ -151,8 +152,10 @@ std::string load_said(const Needs& needs) {
 std::vector<Reason> business_lines(const Needs& needs) {
   const Business& business = needs.business;
   std::vector<Reason> lines;
-  if (business.busiest_day || (business.load && (business.load->unit_s > 1 || business.load->counts_tasks || business.busy_hours)))
-    lines.push_back({"Load", load_line(needs)});
+  if (business.busiest_day || (business.load && (business.load->unit_s > 1 || business.load->counts_tasks || business.busy_hours))) {
+    const Wording load = load_line(needs);
+    lines.push_back({.subject = "Load", .words = load.text, .wording = load});
+  }
   if (std::string words = process_line(needs); !words.empty())
     lines.push_back({product_of(needs).counts_instances() ? "Process" : analysis::capitalized(load_words(needs)), std::move(words)});
   if (business.retention || business.has("optimize"))

@@ -7,6 +7,7 @@
 
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/stored_values.hpp"
+#include "analysis/export/stored_wording.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/recall.hpp"
@@ -18,6 +19,13 @@ namespace nines::scenarios {
 namespace {
 
 using Json = nlohmann::ordered_json;
+
+analysis::Alarm alarm_of_json(analysis::Alarm::Kind kind, const Json& alarm) {
+  const std::string text = alarm.value("text", "");
+  const Wording parts = alarm.contains("fact") ? analysis::stored_wording(text, alarm.value("fact", text), alarm.value("summary", text))
+                                               : wording_of_old_alarm(kind, text);
+  return worded_alarm(kind, alarm.value("cluster", ""), parts, alarm.value("subjects", std::vector<std::string>()));
+}
 constexpr std::size_t most_bytes = std::size_t{64} << 20;
 
 ResultFile of_hdf5(const std::string& operand, analysis::RunReading run, const Catalogs& catalogs) {
@@ -80,7 +88,7 @@ ResultFile of_json(const std::string& operand, const Json& answer) {
   analysis::recognize_clusters(out.side.metrics);
   for (const Json& alarm : answer.value("alarms", Json::array()))
     if (const auto kind = alarm.is_object() ? analysis::alarm_kind_of(alarm.value("kind", "")) : std::nullopt)
-      out.side.alarms.push_back({*kind, alarm.value("cluster", ""), alarm.value("text", ""), alarm.value("subjects", std::vector<std::string>())});
+      out.side.alarms.push_back(alarm_of_json(*kind, alarm));
   out.side.knows_alarms = answer.contains("alarms");
   for (const Json& cluster : answer.value("clusters", Json::array())) out.side.stored_loads.push_back(cluster.value("load", 0.0));
   for (const Json& line : answer.value("expect", Json::array())) {

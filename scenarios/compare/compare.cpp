@@ -128,21 +128,21 @@ analysis::Sheet load(const std::vector<Line>& lines) {
 }
 
 // Cost and downtime of every line, in one currency. Nothing if one of them is missing; `why_not` then holds the reason.
-std::optional<std::vector<analysis::Choice>> choices(const std::vector<Line>& lines, std::string& why_not) {
+std::optional<std::vector<analysis::Choice>> choices(const std::vector<Line>& lines, Wording& why_not) {
   std::vector<analysis::Choice> all;
   std::set<std::string> units;
   for (const Line& line : lines) {
     const Metric *cost = line.cost(named::cost_month), *downtime = line.find(named::downtime);
     if (cost == nullptr || !cost->value)
-      why_not = line.name + " has no bill: 'catalogs: {prices: ...}' names a price catalogue";
+      why_not = line.name + " has no bill" + as_hint(": 'catalogs: {prices: ...}' names a price catalogue");
     else if (downtime == nullptr || !downtime->value)
       why_not = line.name + " has no downtime to compare";
-    if (!why_not.empty()) return std::nullopt;
+    if (!why_not.text.empty()) return std::nullopt;
     units.insert(cost->unit);
     all.push_back({.cost = *cost->value, .downtime = *downtime->value});
   }
   if (units.size() > 1) {
-    why_not = "the bills are in different currencies: 'costs: {currency: ..., exchange: ...}' brings them together";
+    why_not = "the bills are in different currencies" + as_hint(": 'costs: {currency: ..., exchange: ...}' brings them together");
     return std::nullopt;
   }
   return all;
@@ -159,7 +159,7 @@ Avoided avoided_between(const std::vector<Line>& lines) {
 std::string money_of(const Metric& cost) { return cost.unit.substr(0, cost.unit.find('/')); }
 
 analysis::Sheet price(const std::vector<Line>& lines) {
-  std::string why_not;
+  Wording why_not;
   const auto all = choices(lines, why_not);
   const Metric* any = lines.empty() ? nullptr : lines.front().cost(named::cost_month);
   const std::string money = all && any != nullptr ? any->unit.substr(0, any->unit.find('/')) : "money";
@@ -196,7 +196,7 @@ analysis::Sheet price(const std::vector<Line>& lines) {
   };
   if (!all) {
     for (const Line& line : lines) row(line, {}, "-");
-    sheet.notes.push_back("No cost for each minute saved: " + why_not + '.');
+    sheet.notes.push_back("No cost for each minute saved: " + why_not.text + '.');
     return sheet;
   }
   for (const Worth& one : worth(*all, avoided_between(lines))) {
@@ -247,7 +247,7 @@ std::vector<RankedPair> rankings_of(const std::vector<Line>& lines) {
   const auto add = [&](std::size_t one, std::size_t other) {
     if (auto pair = ranked_pair(lines[one], lines[other])) pairs.push_back(std::move(*pair));
   };
-  std::string why_not;
+  Wording why_not;
   if (const auto all = lines.size() > 2 ? choices(lines, why_not) : std::nullopt) {
     for (const Worth& one : worth(*all, avoided_between(lines)))
       if (const auto other = one.beaten ? one.beaten : one.against) add(*other, one.index);
@@ -329,7 +329,8 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   const bool differ = paid != nullptr && pays != nullptr && paid->unit != pays->unit;
   if (!dearer || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
     answer.sentences.push_back(sentence + '.');
-    if (differ) answer.sentences.emplace_back("Their bills are in different currencies: --currency brings them together.");
+    if (differ)
+      answer.sentences.push_back(noted("Their bills are in different currencies" + as_hint(": --currency brings them together") + ".", answer.wordings));
     return &better;
   }
   const double extra = head_is_better ? *dearer : -*dearer;
@@ -375,9 +376,9 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
 void add_business_case(const std::vector<Line>& lines, const Decision& decision, analysis::ShortAnswer& answer) {
   if (!decision.exchange.empty()) answer.sentences.push_back(decision.exchange);
   if (!decision.has_one_downtime_cost)
-    answer.sentences.emplace_back(
-        "The designs do not put the same price on downtime, so no total decides. Give each the same operations.downtimeCost, businessHours and "
-        "maintenanceWindow.");
+    answer.sentences.push_back(noted("The designs do not put the same price on downtime, so no total decides." +
+                                         as_hint(" Give each the same operations.downtimeCost, businessHours and maintenanceWindow."),
+                                     answer.wordings));
   if (const Scenario* priced = decision.is_by_total ? with_downtime_cost(lines) : nullptr) {
     const std::string flips = decision.break_even.empty() ? "" : ' ' + analysis::capitalized(analysis::plain(decision.break_even)) + '.';
     answer.sentences.insert(answer.sentences.begin(), "Failed requests cost " + downtime_cost_said(*priced) + "; lost data have no price." + flips);
@@ -399,11 +400,11 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
   const bool has_possible = std::any_of(all_lines.begin(), all_lines.end(), [](const Line& line) { return !line.is_ruled_out(); });
   std::vector<Line> lines, ruled_out;
   for (const Line& line : all_lines) (!has_possible || !line.is_ruled_out() ? lines : ruled_out).push_back(line);
-  std::string why_not;
+  Wording why_not;
   const auto all = choices(lines, why_not);
   if (!all) {
     answer.table = scorecards_of(all_lines);
-    answer.sentences.push_back("The cost of each minute saved is not known: " + why_not + '.');
+    answer.sentences.push_back(noted("The cost of each minute saved is not known: " + why_not + ".", answer.wordings));
     return;
   }
   std::vector<std::string> worth_it, safer, cells{"Worth it?"};
@@ -459,7 +460,7 @@ void add_scopes(const Decision& decision, analysis::ShortAnswer& answer) {
   std::vector<std::string> left_out;
   for (const JudgedSide& one : decision.sides) {
     const std::string name = analysis::plain(one.side->name) + ": ";
-    for (const std::string& sentence : left_out_said(one.verdict.scope.left_out)) left_out.push_back(name + sentence);
+    for (const Wording& sentence : left_out_wordings(one.verdict.scope.left_out)) left_out.push_back(noted(name + sentence, answer.wordings));
     const analysis::AnswerLine whole = analysis::whole_line(one.metrics);
     if (!whole.words.empty()) answer.lines.push_back({whole.figure, name + whole.words});
   }
@@ -516,7 +517,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
     // The alarms on load are there already, also for results that store none.
     for (const analysis::Alarm& alarm : side.alarms)
       if (alarm.kind != analysis::Alarm::Kind::too_small && alarm.kind != analysis::Alarm::Kind::often_overloaded)
-        book.answer.alarms.push_back(analysis::plain(side.name) + ": " + alarm.text);
+        book.answer.alarms.push_back(noted(analysis::plain(side.name) + ": " + alarm.parts(), book.answer.wordings));
   }
   add_scopes(decision, book.answer);
   book.answer.board = decision.board;

@@ -38,7 +38,8 @@ std::string in_keys_of_a_scenario(std::string text) {
 
 Errors for_a_scenario(Errors errors, const std::string& file) {
   for (Error& error : errors) {
-    error.what = in_keys_of_a_scenario(std::move(error.what));
+    error.wording = error.parts().changed(in_keys_of_a_scenario);
+    error.what = error.wording.text;
     if (error.place.file.empty()) error.place = {file, 0, 0};
   }
   return errors;

@@ -15,6 +15,7 @@
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/product_lines.hpp"
+#include "analysis/report/scorecard/lost_data.hpp"
 #include "analysis/report/scorecard/total.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -61,8 +62,9 @@ Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score
   if (caveat.empty() && slow_s > 0) caveat = "some clients need " + analysis::time_said(slow_s);
   if (option.verdict.is_met() && option.objection.empty()) return {score.text + (caveat.empty() ? "" : ", but " + caveat), option.standing};
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
-  return {option.verdict.is_met() ? "warned of" : score.text,
-          without_instructions(option.objection.empty() ? analysis::verdict_said(option.verdict) : option.objection), is_bad, is_bad};
+  const Wording of_verdict = analysis::verdict_wording(option.verdict);
+  const Wording reason = option.objection.empty() ? of_verdict : wording_of(option.objection, of_verdict);
+  return {option.verdict.is_met() ? "warned of" : score.text, reason.fact, is_bad, is_bad};
 }
 
 // "9 machines with Kubernetes"
@@ -103,14 +105,16 @@ Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
     // A cell has room either for the cause or for the job workers.
     const std::string cause = loss.cause.empty() ? "" : " (" + loss.cause + ')';
     const std::string more = workers_said(loss).empty() ? cause : "; jobs wait " + analysis::time_said(loss.worker_wait_s);
-    return {failing_said(loss) + more, score.words.substr(score.words.rfind("; ") + 2), is_bad, score.loses_too_much};
+    return {failing_said(loss) + more, data_lost_in(loss), is_bad, score.loses_too_much};
   }
   if (score.row->metric == analysis::named::cost_month && score.value)
     return {score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad};
   // The first page has one figure for each question. The last one has the range.
   if (const auto minutes = column.figures.value(analysis::named::downtime); minutes && score.row->metric == analysis::named::uptime_all)
     return {score.text, analysis::time_said(60 * *minutes) + " down in an average year", is_bad};
-  return {score.text, without_instructions(score.note()), is_bad};
+  analysis::Score without_hint = score;
+  without_hint.words = wording_of(score.words, score.wording).fact;
+  return {score.text, without_hint.note(), is_bad};
 }
 
 Paper::Cell yearly_total_cell(const PaperColumn& column) {
@@ -217,15 +221,14 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
       source += fmt::format("; {:.0f} % of the downtime rests on rates or durations that are assumed, not measured", 100 * share);
     lines.push_back({"Failure rates", std::move(source)});
   }
-  if (first.figures.value(analysis::named::uptime_all)) lines.push_back({"Availability", analysis::availability_line(first.figures).words});
+  if (first.figures.value(analysis::named::uptime_all)) lines.push_back({"Availability", analysis::availability_line(first.figures).parts().fact});
   if (find(first.option->metrics, analysis::named::cost_total_year) != nullptr)
     lines.push_back({analysis::total_title, "an hour in which a third of the requests fail counts as 20 min. Lost data and overload have no price."});
   if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty())
     lines.push_back({"Downtime from", causes.words});
   for (const auto line_of : {analysis::retention_line, analysis::standby_line, analysis::in_sync_line, analysis::power_loss_line,
                              analysis::unsealing_line, analysis::evidence_line, analysis::extrapolation_line})
-    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty())
-      lines.push_back({line.figure, without_instructions(line.words)});
+    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty()) lines.push_back({line.figure, line.parts().fact});
   lines.push_back(
       {"Method",
        first.figures.cluster.words.say(
@@ -235,25 +238,6 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
 }
 
 }  // namespace
-
-std::string without_instructions(const std::string& text) {
-  const auto instructs = [](std::string_view part) {
-    const auto marks = {" --", "(--", " '", "operations.", "costs.", "topology."};
-    return std::any_of(marks.begin(), marks.end(), [&](const char* mark) { return part.find(mark) != std::string_view::npos; });
-  };
-  std::string kept;
-  for (std::size_t from = 0; from < text.size();) {
-    const std::size_t to = std::min({text.find(". ", from + 1), text.find("; ", from + 1), text.find(" (", from + 1), text.size()});
-    const std::string_view part = std::string_view(text).substr(from, to - from);
-    const std::size_t closed = part.starts_with(" (") ? part.rfind(')') : std::string_view::npos;
-    if (from == 0 || !instructs(part))
-      kept += part;
-    else if (closed != std::string_view::npos && !instructs(part.substr(closed)))
-      kept += part.substr(closed + 1);
-    from = to;
-  }
-  return text.ends_with('.') && !kept.ends_with('.') ? kept + '.' : kept;
-}
 
 void add_obstacle_rules(const std::vector<PaperOption>& options, Paper& paper) {
   if (std::ranges::any_of(options, [](const PaperOption& one) { return !one.verdict.obstacles.empty(); }))

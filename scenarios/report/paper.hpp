@@ -90,8 +90,6 @@ void add_obstacle_rules(const std::vector<PaperOption>& options, Paper& paper);
 // Adds the round trips between the user's own sites, the cost of downtime and the hours on call to the requirements.
 void add_terms(const Scenario& scenario, Paper& paper);
 
-// The text without its later clauses on options, commands and keys, which those who sign a paper do not use.
-std::string without_instructions(const std::string& text);
 std::string year_said(double month, const std::string& currency);  // "25,320 USD a year"
 
 std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author);

@@ -89,7 +89,7 @@ std::vector<PaperOption> advised_options(const Advice& advice, const std::string
 
 std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   std::vector<Paper::Line> lines;
-  for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, without_instructions(line.words)});
+  for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, wording_of(line.words, line.wording).fact});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
   lines.front().words += "; " + needed_said(needs) + (load.is_task_assumed ? "; one task in each process is assumed" : "");
   if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % a year; the options are sized for the end of year 1", 100 * *needs.growth)});
@@ -137,10 +137,13 @@ std::vector<std::string> further_requirements(const Advice& advice, const std::v
 
 // The table says which requirements are missed.
 std::vector<std::string> paper_alarms(const Advice& advice) {
-  std::vector<std::string> all = advice.choice->verdict.is_met() ? advice.missed : std::vector<std::string>();
-  for (const analysis::Alarm& alarm : advice.report.raised) all.push_back(alarm.text);
-  all.insert(all.end(), advice.warnings.begin(), advice.warnings.end());
-  std::transform(all.begin(), all.end(), all.begin(), without_instructions);
+  std::vector<std::string> all;
+  const auto add_facts = [&](const std::vector<std::string>& sentences) {
+    for (const std::string& sentence : sentences) all.push_back(wording_of(sentence, advice.wordings).fact);
+  };
+  if (advice.choice->verdict.is_met()) add_facts(advice.missed);
+  for (const analysis::Alarm& alarm : advice.report.raised) all.push_back(alarm.parts().fact);
+  add_facts(advice.warnings);
   return all;
 }
 
@@ -171,7 +174,7 @@ void add_outlook(const Advice& advice, Paper& paper) {
   const auto lines_of = [](const std::vector<analysis::AnswerLine>& all) {
     std::vector<Paper::Line> lines;
     for (const analysis::AnswerLine& line : all)
-      if (!line.words.empty()) lines.push_back({line.figure, without_instructions(line.words)});
+      if (!line.words.empty()) lines.push_back({line.figure, line.parts().fact});
     return lines;
   };
   const std::string gives_up = choice_gives_up(advice);

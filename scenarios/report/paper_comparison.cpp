@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <iterator>
 #include <optional>
 #include <set>
 #include <utility>
@@ -104,7 +103,7 @@ void add_findings(const analysis::ShortAnswer& answer, const Decision& decision,
   std::vector<std::string> sentences;
   for (const std::string& sentence : answer.sentences)
     if (!sentence.ends_with(analysis::plain(decision.reason)) && (decision.break_even.empty() || !sentence.ends_with(break_even)))
-      sentences.push_back(without_instructions(sentence));
+      sentences.push_back(wording_of(sentence, answer.wordings).fact);
   if (!sentences.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Comparison", fmt::format("{}", fmt::join(sentences, " "))});
 }
 
@@ -165,7 +164,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   if (sides.size() > 1 && !paper.sizes.empty() && decision.kind == Decision::Kind::recommended)
     paper.answers.insert(paper.answers.begin(), {"What to buy", paper.sizes.front().words});
   add_findings(answer, decision, paper);
-  std::transform(answer.alarms.begin(), answer.alarms.end(), std::back_inserter(paper.alarms), without_instructions);
+  for (const std::string& alarm : answer.alarms) paper.alarms.push_back(wording_of(alarm, answer.wordings).fact);
   if (!decision.has_one_downtime_cost) paper.alarms.emplace_back("The designs have different costs of downtime, so their totals cannot be compared.");
   warn_of_unequal_scopes(options, paper);
   if (!decision.has_one_load && decision.kind != Decision::Kind::unlike) paper.alarms.emplace_back("The designs have different loads.");

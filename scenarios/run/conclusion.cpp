@@ -51,8 +51,10 @@ void raise_disagreements(analysis::Report& report) {
   const std::string about = !faults.empty()                                            ? "the quorum losses after " + analysis::listed(faults)
                             : flagged->quorum.value_or(1) < analysis::SelfCheck::alarm ? "quorum losses"
                                                                                        : "elections";
-  report.warnings.push_back("Simulation and solution disagree on " + about + ". The simulated figures are shown; do not rely on --method exact here.");
-  raise_alarm({Alarm::Kind::methods_disagree, flagged->cluster, report.warnings.back()}, report);
+  const Wording words = "Simulation and solution disagree on " + about + '.' +
+                        as_detail(" The simulated figures are shown" + as_hint("; do not rely on --method exact here") + ".");
+  report.warnings.push_back(words.text);
+  raise_alarm(worded_alarm(Alarm::Kind::methods_disagree, flagged->cluster, words), report);
 }
 
 void raise_unrest(const Scenario& scenario, const world::Options& world, analysis::Report& report) {

@@ -303,18 +303,13 @@ class Evaluation::State {
       report.metrics = calculated({analysis::named::throughput_healthy});
     }
     conclude_report(*question.scenario, question.world, costs(), report, disasters);
+    const auto raise_unsolved = [&](const Wording& why) {
+      raise_alarm(worded_alarm(analysis::Alarm::Kind::unsolved, {}, why + as_hint(" Use --method simulate.")), report);
+    };
     if (is_solved() && analysis::needs_simulated_disks(question.world))
-      raise_alarm(
-          {analysis::Alarm::Kind::unsolved,
-           {},
-           "Stops of exports often meet the backlog of earlier ones, so this method understates the time with full disks. Use --method simulate."},
-          report);
+      raise_unsolved("Stops of exports often meet the backlog of earlier ones, so this method understates the time with full disks.");
     if (std::ranges::any_of(question.scenario->faults, empties_in_turn) && std::ranges::none_of(question.world.modes, empties_in_turn))
-      raise_alarm(
-          {analysis::Alarm::Kind::unsolved,
-           {},
-           "Each rolling update empties the pods one after the other, and may lose all data. This method leaves that out. Use --method simulate."},
-          report);
+      raise_unsolved("Each rolling update empties the pods one after the other, and may lose all data." + as_detail(" This method leaves that out."));
     report_outcome(outcome, report);
     report.subject.asked_level = question.level;
     report.subject.nothing_fails = is_solved() && question.world.modes.empty();

@@ -43,10 +43,12 @@ bool is_more_precise(const analysis::Metric& simulated, const analysis::Metric& 
 }
 
 void report_disagreement(const analysis::Metric& simulated, const analysis::Metric& solved, analysis::Report& report) {
-  report.warnings.push_back(fmt::format("Simulation and solution disagree on {}: {} simulated, {} solved. The simulated figure is shown.",
-                                        solved.name, analysis::cells(simulated).value, analysis::cells(solved).value));
+  const Wording words = fmt::format("Simulation and solution disagree on {}: {} simulated, {} solved.", solved.name, analysis::cells(simulated).value,
+                                    analysis::cells(solved).value) +
+                        as_detail(" The simulated figure is shown.");
+  report.warnings.push_back(words.text);
   const std::string prefix = metric_prefix(simulated);
-  raise_alarm({analysis::Alarm::Kind::methods_disagree, prefix.substr(0, prefix.size() - 1), report.warnings.back()}, report);
+  raise_alarm(worded_alarm(analysis::Alarm::Kind::methods_disagree, prefix.substr(0, prefix.size() - 1), words), report);
 }
 
 // The part of a solved share of time that a simulation of this length can lack by chance: up to ten outages of each cause.

@@ -212,8 +212,8 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
   // Warnings about defaults and assumptions would ask the user to edit a text that nobody wrote. The import has its own.
   std::erase_if(scenario->warnings, [&](const Error& warning) { return line_without_place(*basis, warning.place) != nullptr; });
   scenario->warnings.insert(scenario->warnings.begin(), basis->warnings.begin(), basis->warnings.end());
-  if (std::string assumed = assumptions_said(root, *basis).text; !assumed.empty())
-    scenario->warnings.insert(scenario->warnings.begin(), {Place{file, 0, 0}, std::move(assumed)});
+  if (const Wording assumed = assumptions_said(root, *basis); !assumed.text.empty())
+    scenario->warnings.insert(scenario->warnings.begin(), worded_error(Place{file, 0, 0}, assumed));
   return scenario;
 }
 

@@ -18,11 +18,11 @@ std::string timer_said(Duration time) { return analysis::exact_time_said(seconds
 
 void reject_groups(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
   if (!product.is_one_group || cluster.partitions == 1) return;
-  const std::string scope = product.words.scope.empty() ? "" : " The profile covers " + product.words.scope + '.';
+  const std::string scope = product.words.scope.empty() ? "" : ". The profile covers " + product.words.scope;
   all.push_back({"groups",
                  {"partitions"},
-                 fmt::format("{} has one Raft group, not {}, so these figures describe no real cluster.{} Write 'partitions: 1'", product.words.name,
-                             cluster.partitions, scope)});
+                 fmt::format("{} has one Raft group, not {}, so these figures describe no real cluster", product.words.name, cluster.partitions) +
+                     as_detail(scope) + as_hint(". Write 'partitions: 1'")});
 }
 
 void reject_replicas(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
@@ -77,8 +77,9 @@ void reject_minimum(const Cluster& cluster, const Product& product, std::vector<
     all.push_back({"minimum_above_replicas",
                    {"inSync.minReplicas", "topics"},
                    fmt::format("This release of {} refuses every write with acks=all to {}, because min.insync.replicas exceeds the replication "
-                               "factor of {}. The figures leave that out",
-                               product.words.name, topic->name.empty() ? "new topics" : topic_said(*topic), topic->replication)});
+                               "factor of {}",
+                               product.words.name, topic->name.empty() ? "new topics" : topic_said(*topic), topic->replication) +
+                       as_detail(". The figures leave that out")});
 }
 
 void reject_timers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
@@ -108,20 +109,18 @@ Place written_place(const Scenario& scenario, const Cluster& cluster, const std:
 }
 
 // What the user must know about the placement across zones; empty if nothing. The profile's default matters only where round robin is worse.
-std::string placement_caveat(const Scenario& scenario, std::size_t index) {
+Wording placement_caveat(const Scenario& scenario, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   const Product& product = product_of(cluster);
   if (cluster.placement != Placement::round_robin || product.placement != PlacementRule::across_zones) return {};
   if (product.zone_setting.empty())
-    return product.words.name +
-           " has no rule that keeps replicas in different zones; list them under 'placement.fixed', or use 'placement.zoneAware'";
+    return product.words.name + " has no rule that keeps replicas in different zones" +
+           as_hint("; list them under 'placement.fixed', or use 'placement.zoneAware'");
   if (writes_key(scenario, cluster, "placement")) return {};
   const Scenario unaware = with_rule(scenario, index, PlacementRule::round_robin);
   if (partitions_wasting_zones(unaware, index) == 0) return {};
-  return fmt::format(
-      "the figures assume that {} keeps replicas in different zones: {}. Confirm it with 'placement: across-zones', or write "
-      "'placement: random'",
-      product.words.name, product.zone_setting);
+  return fmt::format("the figures assume that {} keeps replicas in different zones: {}", product.words.name, product.zone_setting) +
+         as_hint(". Confirm it with 'placement: across-zones', or write 'placement: random'");
 }
 
 std::vector<analysis::ProductWords> words_of_clusters(const Scenario& scenario) {
@@ -152,11 +151,12 @@ void warn_of_product_rules(const Scenario& scenario, Context& context) {
     for (const Rejection& rejection : rejections_of(cluster)) context.warning(written_place(scenario, cluster, rejection.keys), rejection.words);
     const int members = cluster.replication + cluster.learners, others = cluster.brokers - cluster.replication;
     if (product.is_one_group && cluster.partitions == 1 && cluster.brokers > members && !adds_members(scenario, c))
-      context.warning(written_place(scenario, cluster, {"replication"}),
-                      fmt::format("every {} of {} has a replica, but here only {} of {} do; write 'replication: {}'{}", product.words.broker,
-                                  product.words.name, members, cluster.brokers, cluster.brokers - cluster.learners,
-                                  others <= product.members.most_learners ? fmt::format(", or 'learners: {}' if they do not vote", others) : ""));
-    if (const std::string caveat = placement_caveat(scenario, c); !caveat.empty())
+      context.warning(
+          written_place(scenario, cluster, {"replication"}),
+          fmt::format("every {} of {} has a replica, but here only {} of {} do", product.words.broker, product.words.name, members, cluster.brokers) +
+              as_hint(fmt::format("; write 'replication: {}'", cluster.brokers - cluster.learners)) +
+              as_hint(others <= product.members.most_learners ? fmt::format(", or 'learners: {}' if they do not vote", others) : ""));
+    if (const Wording caveat = placement_caveat(scenario, c); !caveat.text.empty())
       context.warning(written_place(scenario, cluster, {"placement"}), caveat);
   }
 }

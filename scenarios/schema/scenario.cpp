@@ -46,7 +46,7 @@ void warn_of_wasted_zones(const Scenario& scenario, Context& context) {
                     std::to_string(stopped) + " of " + std::to_string(cluster.partitions) +
                         product_of(cluster).words.say(
                             " {partition}s stop with a single zone that holds too many of their replicas, although the cluster has enough zones") +
-                        (remedy.empty() ? "" : "; write " + remedy + " ('nines explain' says what that saves)"));
+                        as_hint(remedy.empty() ? "" : "; write " + remedy + " ('nines explain' says what that saves)"));
   }
 }
 

@@ -21,7 +21,7 @@ Paper completed_paper(Paper paper, const Decision& decision, const std::vector<N
   if (candidates.size() == 1) {  // It has no rival, so its paper recommends nothing.
     paper.subject = "One design";
     paper.headline = first.side->name + ": " + analysis::verdict_text(first.verdict);
-    paper.sentences = {analysis::verdict_said(first.verdict), "It was not compared with other designs."};
+    paper.sentences = {analysis::verdict_wording(first.verdict).fact, "It was not compared with other designs."};
   }
   std::map<std::string, std::vector<std::string>> names;  // By what they assume.
   for (const NamedDesign& one : candidates)
@@ -38,7 +38,7 @@ Paper completed_paper(Paper paper, const Decision& decision, const std::vector<N
 analysis::ShortAnswer answer_of_sides(const std::vector<Side>& sides) {
   if (sides.size() > 1) return comparison(sides).answer;
   analysis::ShortAnswer answer;
-  for (const analysis::Alarm& alarm : sides.front().alarms) answer.alarms.push_back(alarm.text);
+  for (const analysis::Alarm& alarm : sides.front().alarms) answer.alarms.push_back(noted(alarm.parts(), answer.wordings));
   return answer;
 }
 

@@ -65,8 +65,8 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
   const auto whole = rewritten(file.text, file.name, {}, "", first.basis.get(), &start.catalogs());
   auto design = whole ? open_design(*whole, start) : fail(whole.error());
   if (!design) return design;
-  for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.what);
-  if (const std::string assumed = assumptions_said(start).text; !assumed.empty()) design->notes.push_back("Some inputs are " + assumed + '.');
+  for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.parts().fact);
+  if (const std::string assumed = assumptions_said(start).fact; !assumed.empty()) design->notes.push_back("Some inputs are " + assumed + '.');
   return design;
 }
 
@@ -79,7 +79,7 @@ Result<OpenDesign> imported_design(const std::vector<SourceFile>& files, const S
   if (!imported) return fail(imported.error());
   auto design = open_design(imported->text, start);
   if (!design) return design;
-  for (const Error& warning : deployment->warnings) design->notes.push_back(warning.what);
+  for (const Error& warning : deployment->warnings) design->notes.push_back(warning.parts().fact);
   design->notes.emplace_back("The comments in the scenario's text say which values were imported and which are assumed.");
   design->assumed = assumed_values_of(*deployment);
   return design;

@@ -33,6 +33,7 @@
 #include "scenarios/serve/next_steps.hpp"
 #include "scenarios/serve/overview/design_overview.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
+#include "scenarios/serve/shown_verdict.hpp"
 #include "scenarios/serve/tried.hpp"
 #include "scenarios/text/thousands.hpp"
 
@@ -181,12 +182,15 @@ class Exchange {
         notes.push_back("Only the " + value.name + " that hold a replica count. For more of them, add replicas or partitions.");
     const bool are_about_change = has_changes() && (!notes.empty() || is_last_change_questioned());
     for (const Error& warning : scenario.warnings)  // An unknown distance between own sites is among the assumptions.
-      if (!has_own_sites(scenario) || std::ranges::count(scenario.topology.unmeasured_trips, warning.what) == 0) notes.push_back(warning.what);
+      if (!has_own_sites(scenario) || std::ranges::count(scenario.topology.unmeasured_trips, warning.what) == 0)
+        notes.push_back(warning.parts().fact);
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     // The verdict names a single missed requirement already.
     if (const auto verdict = analysis::verdict_of(report); verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
       std::erase(brief.alarms, analysis::miss_said(verdict.missed.front()));
+    const ShownVerdict shown = shown_verdict(report, brief);
+    for (std::string& alarm : brief.alarms) alarm = wording_of(alarm, brief.wordings).fact;
     const analysis::Scorecard card = analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject});
     const auto has_chart = check_helm_product(scenario);
     return Json{{"text", opened.text()},
@@ -205,6 +209,7 @@ class Exchange {
                 {"controls", controls_json(source, report)},
                 {"requirements", demands_as_requirements(source, report.subject, values)},
                 {"demands", list_of(demands_as_changes(source), change_json)},
+                {"verdict", {{"words", shown.words}, {"other_alarms", shown.other_alarms}}},
                 {"brief", Json::parse(answer_json(brief))},
                 {"notes", list_of(notes, sentence_json)},
                 {"idle", idle_json(idle_brokers_of(source, evaluation.world()))},

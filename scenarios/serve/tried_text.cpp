@@ -1,3 +1,4 @@
+#include "analysis/export/stored_wording.hpp"
 #include "scenarios/serve/tried_text.hpp"
 
 #include <algorithm>
@@ -22,6 +23,13 @@ std::string text_at(const Json& list, std::size_t i) { return list.at(i).get<std
 template <class Enum>
 Enum enum_at(const Json& list, std::size_t i, Enum last) {
   return static_cast<Enum>(std::clamp(list.at(i).get<int>(), 0, static_cast<int>(last)));
+}
+
+// A point has the kind, the fact and the summary of an alarm. A browser may still keep points of earlier releases, which have no summary.
+analysis::Alarm tried_alarm(const Json& list) {
+  const analysis::Alarm::Kind kind = analysis::alarm_kind_of(text_at(list, 0)).value_or(analysis::Alarm::Kind::warning);
+  const std::string fact = text_at(list, 1);
+  return worded_alarm(kind, {}, list.size() > 2 ? analysis::stored_wording(fact, fact, text_at(list, 2)) : wording_of_old_alarm(kind, fact));
 }
 
 // `losses` has an element for each loss of the scorecard.
@@ -95,8 +103,7 @@ TriedDesign tried_from(const Json& all) {
   add_loss_metrics(all.at(8), point.row.metrics);
   for (const Json& one : all.at(8)) point.losses.push_back(tried_loss_from(one));
   if (all.size() > 13) point.board = tried_row_from(all.at(13));
-  for (const Json& one : all.at(4))
-    point.row.alarms.push_back({analysis::alarm_kind_of(text_at(one, 0)).value_or(analysis::Alarm::Kind::warning), {}, text_at(one, 1)});
+  for (const Json& one : all.at(4)) point.row.alarms.push_back(tried_alarm(one));
   for (const Json& one : all.at(5))
     point.row.limits.push_back({enum_at(one, 0, DesignLimit::Kind::peak), text_at(one, 1), one.at(2).get<bool>(), one.at(3).get<double>(), text_at(one, 4)});
   return point;
@@ -110,7 +117,8 @@ std::string tried_text(const TriedDesign& point) {
   for (const analysis::Metric& one : point.row.metrics)
     metrics.push_back({one.name, one.unit, optional_json(one.value), optional_json(one.low), optional_json(one.high), optional_json(one.band_low),
                        optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
-  for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text});
+  for (const analysis::Alarm& alarm : point.row.alarms)
+    alarms.push_back({std::string(key_of(alarm.kind)), alarm.parts().fact, alarm.parts().summary});
   for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
   Json losses = Json::array();
   for (const std::optional<analysis::LossOutcome>& one : point.losses)  // JSON has null for an infinite number.

@@ -44,7 +44,8 @@ Row row_of(std::uint64_t index, const Point& point, analysis::Report report) {
   for (const Error& warning : context.warnings) {
     const std::string text = as_sentence(warning.what);
     const auto repeats_it = [&](const analysis::Alarm& alarm) { return as_sentence(alarm.text) == text; };
-    if (std::none_of(row.alarms.begin(), row.alarms.end(), repeats_it)) row.alarms.push_back({analysis::Alarm::Kind::warning, {}, text});
+    if (std::none_of(row.alarms.begin(), row.alarms.end(), repeats_it))
+      row.alarms.push_back(worded_alarm(analysis::Alarm::Kind::warning, {}, warning.parts().changed(as_sentence)));
   }
   return row;
 }
@@ -164,7 +165,7 @@ Row Points::solved(std::uint64_t index, const Point& point) const {
   const bool is_restless = analysis::expressible(point.world) && !is_at_rest(point.world, point.scenario.simulation.seed);
   const bool is_unstable = is_restless && unrest_alarm(point.scenario, {}).kind == analysis::Alarm::Kind::unstable;
   const auto kind = is_unstable ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
-  return row_without_figures(index, point, {kind, {}, as_sentence(report.error().front().what)});
+  return row_without_figures(index, point, worded_alarm(kind, {}, report.error().front().parts().changed(as_sentence)));
 }
 
 Row row_without_figures(std::uint64_t index, const Point& point, analysis::Alarm why) {

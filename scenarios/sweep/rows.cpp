@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "analysis/export/stored_wording.hpp"
 #include "analysis/report/format.hpp"
 
 namespace nines::scenarios {
@@ -25,7 +26,8 @@ enum Part : unsigned {
 };
 
 // Alarms are stored in the list of expectations, with this byte in place of a verdict. So rows of releases without alarms have the same format.
-constexpr std::uint8_t alarm_mark = 0x80;
+constexpr std::uint8_t alarm_mark = 0x81;
+constexpr std::uint8_t old_alarm_mark = 0x80;  // Earlier releases stored no fact and no summary.
 
 bool same_bits(const std::optional<double>& a, const std::optional<double>& b) {
   return a && b && std::bit_cast<std::uint64_t>(*a) == std::bit_cast<std::uint64_t>(*b);
@@ -89,7 +91,11 @@ void read_expectation_or_alarm(ByteReader& from, Texts& texts, Row& row) {
   if (verdict <= static_cast<std::uint8_t>(analysis::Verdict::undecided)) {
     row.expectations.push_back({.text = std::move(text), .verdict = static_cast<analysis::Verdict>(verdict), .because = std::string(from.text())});
   } else if (const auto kind = analysis::alarm_kind_of(texts.read(from)); kind && verdict == alarm_mark) {
-    row.alarms.push_back({*kind, texts.read(from), std::move(text)});
+    std::string cluster = texts.read(from), fact = texts.read(from), summary = texts.read(from);
+    const Wording parts = analysis::stored_wording(std::move(text), std::move(fact), std::move(summary));
+    row.alarms.push_back(worded_alarm(*kind, std::move(cluster), parts));
+  } else if (kind && verdict == old_alarm_mark) {
+    row.alarms.push_back(worded_alarm(*kind, texts.read(from), wording_of_old_alarm(*kind, text)));
   } else {
     from.fail();
   }
@@ -155,6 +161,8 @@ void RowWriter::add(const Row& row) {
     bytes_.byte(alarm_mark);
     add(std::string(analysis::key_of(alarm.kind)));
     add(alarm.cluster);
+    add(alarm.parts().fact);
+    add(alarm.parts().summary);
   }
   bytes_.number(row.warnings.size());
   for (const std::string& warning : row.warnings) add(warning);

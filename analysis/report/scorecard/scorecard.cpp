@@ -6,6 +6,7 @@
 
 #include "analysis/report/format.hpp"
 #include "analysis/report/rewording.hpp"
+#include "analysis/report/scorecard/lost_data.hpp"
 #include "analysis/report/whole_and_parts.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/failure_cause.hpp"
@@ -148,6 +149,7 @@ class Scorer {
     const ClusterFigures figures{design_.metrics, in_cluster(cluster, ""), cluster_called(cluster), design_.places};
     if (row.words != nullptr) score.words = row.words(figures, subject_);
     if (metric == nullptr) return;
+    if (row.metric == named::uptime_all) score.wording = availability_line(figures).parts();
     score.text = figure_text(*metric, figures.cluster);
     if (row.metric == named::data_loss && metric->value && metric->high && !metric->detail.empty())
       score.text += "; at worst " + frequency_said(*metric->high);
@@ -183,7 +185,7 @@ class Scorer {
       score.text = std::string("none: it has one ") + design_.places.zone;
     if (!score.loss) return;
     const LossOutcome& loss = *score.loss;
-    const std::string data = loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s);
+    const std::string data = data_lost_in(loss);
     score.text = failing_said(loss, "") + (loss.lost_s > 0 ? "; " + data : "");
     const std::string workers = workers_said(loss);
     score.words = failing_said(loss) + (loss.cause.empty() ? "" : " (" + loss.cause + ')') + (workers.empty() ? "" : "; " + workers) +
@@ -229,6 +231,8 @@ std::string lost_said(const LossOutcome& loss) {
   if (std::isfinite(loss.lost_s)) return loss.lost_s > 0 ? "up to " + time_said(loss.lost_s) : "none";
   return loss.reason.empty() ? "all" : loss.reason == "possibly" ? "up to all" : "all, " + loss.reason;
 }
+
+std::string data_lost_in(const LossOutcome& loss) { return loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s); }
 
 std::string Score::note() const {
   if (!words.starts_with(text)) return words;

@@ -81,16 +81,18 @@ analysis::Metric regions_outside_metric(const Scenario& scenario, const Operatio
   return exact_metric(analysis::named::regions_outside, static_cast<double>(std::count_if(regions.begin(), regions.end(), is_outside)), "counted");
 }
 
-std::string remedy_for_brokers(const Product& product) {
-  return product.words.say("Pin each {broker} to a zone") + (product.chart.empty() ? "" : " ('nines advise --helm' writes that)") +
-         ", then write 'spread: zone'. " +
-         (product.chart.empty() ? "To see a running cluster's zones: kubectl get nodes,pods -o wide -L topology.kubernetes.io/zone"
-                                : "To check a running cluster: kubectl get nodes,pods,statefulsets,configmaps -o json | nines import -");
+Wording remedy_for_brokers(const Product& product) {
+  const bool has_chart = !product.chart.empty();
+  const char* check = has_chart ? " To check a running cluster: kubectl get nodes,pods,statefulsets,configmaps -o json | nines import -"
+                                : " To see a running cluster's zones: kubectl get nodes,pods -o wide -L topology.kubernetes.io/zone";
+  return product.words.say(" Pin each {broker} to a zone") + as_hint(has_chart ? " ('nines advise --helm' writes that)" : "") +
+         as_hint(", then write 'spread: zone'") + "." + as_hint(check);
 }
 
-std::string remedy_for_replicas(const Product& product) {
-  if (product.zone_setting.empty()) return product.words.say("Keep the replicas of each {partition} in different zones, and write that placement.");
-  return fmt::format("In {}, {}; then write 'placement: across-zones'.", product.words.name, product.zone_setting);
+Wording remedy_for_replicas(const Product& product) {
+  if (product.zone_setting.empty())
+    return product.words.say(" Keep the replicas of each {partition} in different zones") + as_hint(", and write that placement") + ".";
+  return fmt::format(" In {}, {}", product.words.name, product.zone_setting) + as_hint("; then write 'placement: across-zones'") + ".";
 }
 
 }  // namespace
@@ -118,9 +120,9 @@ std::optional<analysis::Alarm> unpinned_alarm(const Scenario& scenario, const wo
   const bool is_random = is_placed_at_random(of);
   std::string text = scenario.clusters.size() > 1 ? analysis::plain(of.name) + ": " : "";
   text += analysis::capitalized(analysis::installations_said(metric_of(of, world.topology))) + " the loss of every zone: ";
-  text += is_random ? "replicas are placed without regard to zones. " + remedy_for_replicas(product)
-                    : product.words.say("the scheduler puts the {broker}s into zones in any order. ") + remedy_for_brokers(product);
-  return analysis::Alarm{analysis::Alarm::Kind::unpinned, of.name, std::move(text), {is_random ? "unpinned_replicas" : "unpinned_brokers"}};
+  text += is_random ? "replicas are placed without regard to zones." : product.words.say("the scheduler puts the {broker}s into zones in any order.");
+  const Wording remedy = as_detail(is_random ? remedy_for_replicas(product) : remedy_for_brokers(product));
+  return worded_alarm(analysis::Alarm::Kind::unpinned, of.name, text + remedy, {is_random ? "unpinned_replicas" : "unpinned_brokers"});
 }
 
 std::vector<analysis::Alarm> unpinned_alarms(const Scenario& scenario, const world::Options& world) {

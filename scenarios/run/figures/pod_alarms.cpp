@@ -33,16 +33,16 @@ std::vector<analysis::Alarm> pod_alarms(const Scenario& scenario, const world::O
   std::vector<analysis::Alarm> alarms;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     const Cluster& cluster = scenario.clusters[c];
-    const auto add = [&](const char* subject, const std::string& text) {
+    const auto add = [&](const char* subject, const Wording& words) {
       const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(cluster.name) + ": " : "";
-      alarms.push_back({analysis::Alarm::Kind::self_defeating, cluster.name, prefix + text, {subject}});
+      alarms.push_back(worded_alarm(analysis::Alarm::Kind::self_defeating, cluster.name, prefix + words, {subject}));
     };
     if (lacks_volumes(scenario, cluster))
-      add("lifetime", "The data are on no persistent volume, so replacing all pods at once loses them. Give the pods volumes (disk.lifetime).");
+      add("lifetime", "The data are on no persistent volume, so replacing all pods at once loses them." +
+                          as_detail(" Give the pods volumes" + as_hint(" (disk.lifetime)") + "."));
     if (updates_too_fast(scenario, world, c))
-      add("readiness",
-          "A rolling update stops the next pod before the last one has joined, so updates can lose the quorum. Add a readiness probe that waits "
-          "for Raft, or minReadySeconds (cluster.start.readyAfter).");
+      add("readiness", "A rolling update stops the next pod before the last one has joined, so updates can lose the quorum." +
+                           as_detail(" Add a readiness probe that waits for Raft, or minReadySeconds" + as_hint(" (cluster.start.readyAfter)") + "."));
   }
   return alarms;
 }

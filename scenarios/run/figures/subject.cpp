@@ -45,10 +45,12 @@ void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, 
 // Power failures that only hit a majority together with another fault are left out.
 analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Options& world, std::size_t index) {
   const Product& product = product_of(cluster);
-  analysis::UnsyncedWrites risk{.seconds = seconds(cluster.profile.flush.delay), .per_year = 0, .remedy = "write 'raft.flushDelay: 0'"};
-  if (!product.sync_setting.empty()) risk.remedy = product.sync_setting + " (in the scenario: 'raft.flushDelay: 0')";
-  if (product.in_sync)
-    risk = {seconds(product.in_sync->rules.writeback), 0, product.sync_setting + " (in the scenario: 'inSync.writeback: 0')", true};
+  const std::string key = product.in_sync ? "'inSync.writeback: 0'" : "'raft.flushDelay: 0'";
+  const Wording remedy = product.sync_setting.empty() ? as_hint("write " + key) : product.sync_setting + as_hint(" (in the scenario: " + key + ')');
+  analysis::UnsyncedWrites risk{.seconds = seconds(product.in_sync ? product.in_sync->rules.writeback : cluster.profile.flush.delay),
+                                .remedy = remedy.text,
+                                .needs_all = product.in_sync.has_value(),
+                                .wording = remedy};
   const world::Consequences consequences(world, index);
   for (const failure::Mode& mode : world.modes) {
     if (mode.effect != failure::Effect::stop || !failure::stops_machines(mode.scope, mode.effect)) continue;
@@ -112,14 +114,14 @@ void add_product(analysis::Subject::Cluster& cluster, const Cluster& written, co
                          seconds(failure::mean_wait(start.key_holders))};
 }
 
-std::string standby_said(const Scenario& scenario, const Cluster& cluster) {
+Wording standby_said(const Scenario& scenario, const Cluster& cluster) {
   const std::optional<Standby> standby = scenario.operations ? scenario.operations->standby : std::nullopt;
   if (!standby || standby->kind != Standby::Kind::hot || cluster.support.hot_standby.empty()) return {};
   const auto time = [](Duration length) { return analysis::exact_time_said(seconds(length)); };
   std::string words = cluster.support.hot_standby + ", " + time(standby->behind) + (standby->is_lag_given ? " behind" : " behind (assumed)");
   if (!cluster.support.hot_standby_note.empty()) words += "; " + cluster.support.hot_standby_note;
-  return analysis::plain(words) + (standby->moves_after ? "; people move to it after an outage of " + time(*standby->moves_after)
-                                                        : "; to use it in outages too, set operations.standby.movesAfter");
+  if (standby->moves_after) return analysis::plain(words) + "; people move to it after an outage of " + time(*standby->moves_after);
+  return analysis::plain(words) + as_hint("; to use it in outages too, set operations.standby.movesAfter");
 }
 
 // The largest items that the bill lacks: ", without secondary storage and licence".
@@ -190,7 +192,8 @@ analysis::Subject::Cluster with_layout(analysis::Subject::Cluster cluster, const
   cluster.layout = layout_behind_figures(scenario, world, index);
   // For a cluster in one zone, the answer gives the throughput after a node fails.
   cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, index);
-  cluster.standby = standby_said(scenario, scenario.clusters[index]);
+  cluster.standby_wording = standby_said(scenario, scenario.clusters[index]);
+  cluster.standby = cluster.standby_wording.text;
   // Flushing does not help data in memory. It has an alarm instead.
   const std::vector<std::string>& pools = scenario.clusters[index].pools;
   const auto is_in_memory = [&](const NodePool& pool) { return pool.disk.type == "memory" && std::count(pools.begin(), pools.end(), pool.name) > 0; };

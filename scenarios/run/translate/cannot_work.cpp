@@ -37,14 +37,14 @@ bool has_own_retentions(const Cluster& cluster) {
 }
 
 // What makes the disks keep their log for so long, and the remedy.
-std::pair<std::string, const char*> reason_for_log(const Scenario& scenario, const Cluster& cluster) {
+std::pair<std::string, Wording> reason_for_log(const Scenario& scenario, const Cluster& cluster) {
   const double kept_s = kept_log_s(scenario, cluster);
   const std::string time = analysis::exact_time_said(kept_s);
-  if (has_own_retentions(cluster)) return {"What the topics retain", "Let them retain less, or use larger disks"};
-  if (kept_s <= mean_retained_s(cluster)) return {"The retention of " + time, "Shorten footprint.retention, or use larger disks"};
+  if (has_own_retentions(cluster)) return {"What the topics retain", " Let them retain less, or use larger disks."};
+  if (kept_s <= mean_retained_s(cluster)) return {"The retention of " + time, as_hint(" Shorten footprint.retention, or use larger disks.")};
   if (kept_s > uncompacted_log_s(cluster))
-    return {"The log of " + time + " between continuous backups", "Take backups more often, or use larger disks"};
-  return {"The log between two snapshots", "Use larger disks"};
+    return {"The log of " + time + " between continuous backups", " Take backups more often, or use larger disks."};
+  return {"The log between two snapshots", " Use larger disks."};
 }
 
 // A state of assumed size counts as nothing here.
@@ -61,11 +61,12 @@ std::optional<Wording> too_small_disk(const Scenario& scenario, const world::Opt
       fmt::format("needs a disk of {}, and {} has {}", size_said(disk.size - room + log), analysis::plain(disk.name), size_said(disk.size));
   if (room > 0) {
     const auto [reason, remedy] = reason_for_log(scenario, cluster);
-    return fmt::format("{} {}. At this load, it is full after {}; {}. {}.", reason, needs, analysis::time_said(disk.time_to_hold_s(room)), left_out, remedy);
+    return fmt::format("{} {}.", reason, needs) +
+           as_detail(fmt::format(" At this load, it is full after {}; {}.", analysis::time_said(disk.time_to_hold_s(room)), left_out) + remedy);
   }
   const std::string what =
       disk.state > 0 ? fmt::format("The state of {}", analysis::number_of(static_cast<std::size_t>(disk.replicas), "replica", "replicas")) : "A broker";
-  return fmt::format("{} {}. It rejects all commands; {}. Use larger disks.", what, needs, left_out);
+  return fmt::format("{} {}.", what, needs) + as_detail(fmt::format(" It rejects all commands; {}. Use larger disks.", left_out));
 }
 
 std::optional<Wording> too_frequent_backups(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
@@ -73,8 +74,9 @@ std::optional<Wording> too_frequent_backups(const Scenario& scenario, const worl
   if (!scenario.operations || !scenario.operations->backup) return std::nullopt;
   const Duration every = scenario.operations->backup->every, takes = backup_time(scenario, cluster);
   if (takes <= every) return std::nullopt;
-  return fmt::format("A backup takes {}, and one is due every {}, so more data are lost than the RPO says. Raise operations.backup.every.",
-                     analysis::time_said(seconds(takes)), analysis::exact_time_said(seconds(every)));
+  return fmt::format("A backup takes {}, and one is due every {}, so more data are lost than the RPO says.", analysis::time_said(seconds(takes)),
+                     analysis::exact_time_said(seconds(every))) +
+         as_hint(" Raise operations.backup.every.");
 }
 
 std::optional<Wording> recovery_in_place(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
@@ -83,16 +85,17 @@ std::optional<Wording> recovery_in_place(const Scenario& scenario, const world::
   for (const auto& replicas : world.clusters[cluster].partitions)
     for (const world::Replica& replica : replicas)
       if (world.topology.regions[world::region_of(world, replica.broker).index()].name != name) return std::nullopt;
-  return fmt::format("Backups and standby in {} are lost with the cluster, which runs there; {}. Name another operations.recoveryRegion.", name, left_out);
+  return fmt::format("Backups and standby in {} are lost with the cluster, which runs there; {}.", name, left_out) +
+         as_hint(" Name another operations.recoveryRegion.");
 }
 
 std::optional<Wording> disks_in_memory(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.disk.type == "memory" && std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) != cluster.pools.end())
-      return fmt::format(
-          "The brokers of pool {} keep their data in memory and lose all of them whenever a machine stops or loses power{}. Use disks.",
-          analysis::plain(pool.name), DataLifetime(scenario).is_in_memory() ? "" : "; the figures leave that out, because other brokers have disks");
+      return fmt::format("The brokers of pool {} keep their data in memory and lose all of them whenever a machine stops or loses power{}.",
+                         analysis::plain(pool.name), DataLifetime(scenario).is_in_memory() ? "" : "; the figures leave that out, because other brokers have disks") +
+             as_detail(" Use disks.");
   return std::nullopt;
 }
 
@@ -105,9 +108,9 @@ std::optional<Wording> unsold_disks(const Scenario& scenario, const world::Optio
     if (exceeds(disk.iops, disk.largest.iops)) limits.push_back(analysis::said(disk.largest.iops) + " IOPS");
     if (exceeds(disk.bytes_per_s, disk.largest.bytes_per_s)) limits.push_back(analysis::said(disk.largest.bytes_per_s / 0x1p20) + " MiB/s");
     if (!limits.empty() && std::ranges::count(scenario.clusters[index].pools, pool.name) > 0)
-      return fmt::format(
-          "A {} volume has at most {}, and the disks of pool {} have more. Use more brokers, or several volumes for each (disk.volumes).",
-          analysis::plain(disk.type), analysis::listed(limits), analysis::plain(pool.name));
+      return fmt::format("A {} volume has at most {}, and the disks of pool {} have more.", analysis::plain(disk.type), analysis::listed(limits),
+                         analysis::plain(pool.name)) +
+             as_detail(" Use more brokers, or several volumes for each" + as_hint(" (disk.volumes)") + ".");
   }
   return std::nullopt;
 }
@@ -116,8 +119,9 @@ std::optional<Wording> exceeded_quota(const Scenario& scenario, const world::Opt
   const Cluster& cluster = scenario.clusters[index];
   const std::int64_t quota = cluster.footprint.quota;
   if (quota <= 0 || cluster.is_state_assumed || cluster.state_bytes <= quota) return std::nullopt;
-  return fmt::format("The state of {} exceeds the quota of {}, so {} accepts no writes; {}. Raise footprint.quota, here and in the product.",
-                     size_said(static_cast<double>(cluster.state_bytes)), size_said(static_cast<double>(quota)), cluster.profile_name, left_out);
+  return fmt::format("The state of {} exceeds the quota of {}, so {} accepts no writes; {}.", size_said(static_cast<double>(cluster.state_bytes)),
+                     size_said(static_cast<double>(quota)), cluster.profile_name, left_out) +
+         as_hint(" Raise footprint.quota, here and in the product.");
 }
 
 std::optional<Wording> too_large_write(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
@@ -126,9 +130,9 @@ std::optional<Wording> too_large_write(const Scenario& scenario, const world::Op
   const std::int64_t size = cluster.load.kind == Load::Kind::process_instances ? cluster.load.payload_bytes : cluster.load.bytes;
   if (most <= 0 || size <= most) return std::nullopt;
   const std::string& name = product_of(cluster).words.name;
-  return fmt::format(
-      "{} accepts at most {} in one write, so it rejects this load of {} each; {}. Write less, or raise footprint.maxWrite, here and in the product.",
-      name.empty() ? cluster.profile_name : name, size_said(static_cast<double>(most)), size_said(static_cast<double>(size)), left_out);
+  return fmt::format("{} accepts at most {} in one write, so it rejects this load of {} each; {}.", name.empty() ? cluster.profile_name : name,
+                     size_said(static_cast<double>(most)), size_said(static_cast<double>(size)), left_out) +
+         as_detail(" Write less" + as_hint(", or raise footprint.maxWrite, here and in the product") + ".");
 }
 
 // Compares what the replicas of one broker reserve with its limit, and what those of all clusters on a machine reserve with its memory.
@@ -145,10 +149,10 @@ std::optional<Wording> too_little_memory(const Scenario& scenario, const world::
         if (c == index) of_broker[replica.broker] += bytes;
       }
   const auto sentence = [&](const std::string& where, double needed, std::int64_t there) {
-    return fmt::format(
-        "The replicas on {} reserve {} of memory, and it has {}. Brokers can run out of memory; {}. Use more memory or brokers, or lower "
-        "footprint.memoryPerReplica.",
-        analysis::plain(where), size_said(needed), size_said(static_cast<double>(there)), left_out);
+    return fmt::format("The replicas on {} reserve {} of memory, and it has {}.", analysis::plain(where), size_said(needed),
+                       size_said(static_cast<double>(there))) +
+           as_detail(fmt::format(" Brokers can run out of memory; {}. Use more memory or brokers", left_out) +
+                     as_hint(", or lower footprint.memoryPerReplica") + ".");
   };
   for (const auto& [id, needed] : of_broker) {
     const world::Broker& broker = world.brokers[id.index()];
@@ -170,10 +174,9 @@ std::optional<Wording> endless_updates(const Scenario& /*scenario*/, const world
     const double stop_s = mode.duration.sample_mean_s(), every_s = mode.up_time.sample_mean_s();
     const double between_s = seconds(mode.rollout->pause) + (mode.rollout->wait_for == failure::Rollout::WaitFor::pause ? 0 : stop_s);
     if (const double takes_s = (steps - 1) * between_s + stop_s; takes_s > every_s)
-      return fmt::format(
-          "A rolling update takes at least {}, and one is due every {}. A simulation skips those that are due meanwhile; --method exact "
-          "counts them all. Raise operations.upgrades.every.",
-          analysis::time_said(takes_s), analysis::time_said(every_s));
+      return fmt::format("A rolling update takes at least {}, and one is due every {}.", analysis::time_said(takes_s), analysis::time_said(every_s)) +
+             as_detail(" A simulation skips those that are due meanwhile" + as_hint("; --method exact counts them all") + ".") +
+             as_hint(" Raise operations.upgrades.every.");
   }
   return std::nullopt;
 }
@@ -193,10 +196,8 @@ std::optional<Wording> too_few_requests(const Scenario& scenario, const world::O
   double rejected = 1;
   for (int requests = 1; requests <= deployment.admission.most_requests; ++requests) rejected = offered * rejected / (requests + offered * rejected);
   if (rejected < 0.01) return std::nullopt;
-  return fmt::format(
-      "The fixed limit of requests rejects up to {:.0f} % of the load at random, although the throughput is enough. Raise "
-      "flowControl.requests.fixed; 'nines incident' counts the rejections.",
-      100 * rejected);
+  return fmt::format("The fixed limit of requests rejects up to {:.0f} % of the load at random, although the throughput is enough.", 100 * rejected) +
+         as_hint(" Raise flowControl.requests.fixed; 'nines incident' counts the rejections.");
 }
 
 std::optional<Wording> killed_at_start(const Scenario& scenario, const world::Options& world, std::size_t index) {
@@ -268,14 +269,14 @@ std::string lines_said(const Scenario& scenario, const Breach& breach) {
 // Each alarm has one subject.
 std::vector<analysis::Alarm> obstacles_by(const ObstacleRule& rule, const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<analysis::Alarm> obstacles;
-  const auto add = [&](const std::string& subject, const std::string& text) {
-    obstacles.push_back({analysis::Alarm::Kind::cannot_work, scenario.clusters[cluster].name, text, {subject}});
+  const auto add = [&](const std::string& subject, const Wording& words) {
+    obstacles.push_back(worded_alarm(analysis::Alarm::Kind::cannot_work, scenario.clusters[cluster].name, words, {subject}));
   };
   if (rule.of_scenario != nullptr) {
     for (const Breach& breach : rule.of_scenario(scenario, cluster))
-      add(rule.subject + (breach.component.empty() ? "" : "_of_" + breach.component), breach.words.text + lines_said(scenario, breach));
-  } else if (const auto text = rule.of_world(scenario, world, cluster)) {
-    add(rule.subject, text->text);
+      add(rule.subject + (breach.component.empty() ? "" : "_of_" + breach.component), breach.words + as_hint(lines_said(scenario, breach)));
+  } else if (const auto words = rule.of_world(scenario, world, cluster)) {
+    add(rule.subject, *words);
   }
   return obstacles;
 }
@@ -305,7 +306,7 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
   const std::string& name = scenario.clusters[cluster].name;
   std::vector<analysis::Alarm> alarms, thresholds;
   for (const Rejection& rejection : rejections_of(scenario.clusters[cluster]))
-    alarms.push_back({analysis::Alarm::Kind::cannot_work, name, rejection.words.text + '.', {rejection.subject}});
+    alarms.push_back(worded_alarm(analysis::Alarm::Kind::cannot_work, name, rejection.words + ".", {rejection.subject}));
   for (const ObstacleRule& rule : obstacle_rules) {
     const std::vector<analysis::Alarm> found = obstacles_by(rule, scenario, world, cluster);
     if (found.empty()) continue;
@@ -318,7 +319,7 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
   }
   for (analysis::Alarm& alarm : alarms) alarm = unless_unread(std::move(alarm), scenario);
   if (scenario.clusters.size() > 1)
-    for (analysis::Alarm& alarm : alarms) alarm.text = analysis::plain(name) + ": " + alarm.text;
+    for (analysis::Alarm& alarm : alarms) alarm.set_words(analysis::plain(name) + ": " + alarm.parts());
   alarms.insert(alarms.end(), thresholds.begin(), thresholds.end());
   return alarms;
 }

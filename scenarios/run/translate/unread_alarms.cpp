@@ -7,7 +7,7 @@
 
 #include <boost/algorithm/string/split.hpp>
 
-#include "analysis/stats/text.hpp"
+#include "analysis/report/layout.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -62,7 +62,7 @@ analysis::Alarm unless_unread(analysis::Alarm alarm, const Scenario& scenario) {
   const std::optional<std::string> setting = alarm.subjects.empty() ? std::nullopt : unread_setting_about(alarm.subjects.front(), scenario.unread);
   if (!setting) return alarm;
   alarm.kind = analysis::Alarm::Kind::conditional;
-  alarm.text += " This may not hold, because nines did not read " + analysis::plain(*setting) + '.';
+  alarm.set_words(alarm.parts() + as_detail(" This may not hold, because nines did not read " + analysis::plain(*setting) + '.'));
   return alarm;
 }
 

@@ -145,8 +145,8 @@ void resolve_in_sync_rules(const ClusterDocument& written, Cluster& cluster, Con
   if (const auto& local = written.in_sync->local_retention;
       *local > 0ns && !product.in_sync.value().is_tiered && !written.topics.given)
     context.warning(local.place,
-                    "a local retention has no effect without tiered storage; set remote.storage.enable=true "
-                    "('inSync.tiered')");
+                    "a local retention has no effect without tiered storage; set remote.storage.enable=true" +
+                        as_hint(" ('inSync.tiered')"));
   const auto& given = written.in_sync->min_replicas;
   if (const int least = product.in_sync.value().rules.min_replicas;
       given.given && least > cluster.replication && product.in_sync.value().caps_minimum)

@@ -44,8 +44,9 @@ void warn_of_shortages(const Document& document, const Scenario& scenario, const
     if (cluster.pools.empty() || !std::all_of(cluster.pools.begin(), cluster.pools.end(), is_evicted)) continue;
     context.warning(place_of_purchase(document.costs, cluster.pools.front()),
                     fmt::format("all brokers of '{}' run on spot machines. Evictions are assumed to hit each zone independently, so a shortage in "
-                                "several zones at once is not counted; give your own figures under 'faults.eviction'",
-                                cluster.name));
+                                "several zones at once is not counted",
+                                cluster.name) +
+                        as_hint("; give your own figures under 'faults.eviction'"));
   }
 }
 
@@ -70,9 +71,9 @@ void add_evictions(const Document& document, Scenario& scenario, Context& contex
   if (written != nullptr || scenario.catalogs.faults != "none") return scenario.faults.push_back(default_evictions());
   for (const PoolDocument& pool : *document.topology.pools)
     if (pool.faults.empty() && std::find(spot.begin(), spot.end(), *pool.name) != spot.end())
-      context.warning(
-          place_of_purchase(document.costs, *pool.name),
-          fmt::format("the spot machines of '{}' are never evicted: catalogs.faults is none; 'faults: {{eviction: {{}}}}' adds evictions", *pool.name));
+      context.warning(place_of_purchase(document.costs, *pool.name),
+                      fmt::format("the spot machines of '{}' are never evicted: catalogs.faults is none", *pool.name) +
+                          as_hint("; 'faults: {eviction: {}}' adds evictions"));
 }
 
 bool is_default_eviction(const failure::Mode& mode) { return mode.name == eviction_mode && mode.source == default_evictions().source; }

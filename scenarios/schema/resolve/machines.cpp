@@ -15,7 +15,7 @@ void warn_of_unknown_type(const PoolDocument& written, const Catalogs& catalogs,
   for (const MachineType& type : catalogs.machines) known.push_back(type.name);
   const std::string near = nearest(*written.type, known);
   context.warning(written.type.place, "no machine type is called '" + *written.type + "'" + (near.empty() ? "" : "; did you mean '" + near + "'?") +
-                                          "; it is taken for one of four cores as fast as m6i.xlarge's. To define it, use topology.machines");
+                                          "; it is taken for one of four cores as fast as m6i.xlarge's" + as_hint(". To define it, use topology.machines"));
 }
 
 void check_machine_memory(const Written<std::int64_t>& memory, Context& context) {
@@ -76,7 +76,7 @@ void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, cons
   if (written.price.ok) pool.month = *written.price;
   pool.has_own_size = written.cores.ok || written.memory.ok || written.price.ok;
   if (type != nullptr && !written.price.ok && (pool.machine.cores != type->cores || pool.machine.memory_bytes != type->memory_bytes))
-    context.warning(written.type.place, "a bill uses the price of an unchanged " + pool.type + "; give the pool a 'price'");
+    context.warning(written.type.place, "a bill uses the price of an unchanged " + pool.type + as_hint("; give the pool a 'price'"));
 }
 
 }  // namespace nines::scenarios

@@ -102,10 +102,9 @@ class ClientResolver {
     if (!written_.keep_alive.ok || !choice().library) return;
     const Duration shortest = shortest_wait(choice());
     if (written_.keep_alive->most >= shortest) return;
-    context_.warning(written_.keep_alive.place,
-                     fmt::format("{} cannot be set to leave a dead or frozen server within {}: it can need {}. Give client.library and "
-                                 "client.options in place of client.keepAlive",
-                                 choice().library->title, seconds_value(written_.keep_alive->most), seconds_value(shortest)));
+    context_.warning(written_.keep_alive.place, fmt::format("{} cannot be set to leave a dead or frozen server within {}: it can need {}",
+                                                            choice().library->title, seconds_value(written_.keep_alive->most), seconds_value(shortest)) +
+                                                    as_hint(". Give client.library and client.options in place of client.keepAlive"));
   }
 
   // It replaces the profile's.

@@ -212,7 +212,7 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
     case Load::Kind::none:
       if (!written.load.given)
         context.warning(written.profile.place,
-                        "no load: elections take a slightly different time in an idle cluster; write 'load: none' if that is meant");
+                        "no load: elections take a slightly different time in an idle cluster" + as_hint("; write 'load: none' if that is meant"));
       return;
     case Load::Kind::process_instances:
       cluster.load.process_instances_per_s = *load.process_instances;

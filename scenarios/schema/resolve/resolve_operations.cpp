@@ -107,21 +107,19 @@ void resolve_standby(const StandbyDocument& written, Operations& operations, Con
                                .is_lag_given = written.behind.given};
   if (written.moves_after.ok && *written.kind == Standby::Kind::hot) operations.standby->moves_after = *written.moves_after;
   if (*written.kind != Standby::Kind::hot && !operations.backup)
-    context.warning(
-        written.decision.place,
-        "people have nothing to start from in the other region: all data are lost with this one; write 'backup: {every: 1h}' beside 'standby'");
+    context.warning(written.decision.place, "people have nothing to start from in the other region: all data are lost with this one" +
+                                                as_hint("; write 'backup: {every: 1h}' beside 'standby'"));
   if (is_cold && operations.backup && operations.backup->place == Backup::Place::same_region)
-    context.warning(
-        written.decision.place,
-        "people have nothing to start from in the other region: backups in the same region are lost with it; write 'place: another-region'");
+    context.warning(written.decision.place, "people have nothing to start from in the other region: backups in the same region are lost with it" +
+                                                as_hint("; write 'place: another-region'"));
 }
 
 cost::Money resolve_downtime_cost(const Written<cost::Money>& written, const Scenario& scenario, Context& context) {
   const Costs& costs = scenario.costs;
   const std::string& currency = written->currency;
   if (scenario.prices && currency != costs.currency && std::ranges::find(costs.exchanges, currency, &cost::Exchange::from) == costs.exchanges.end())
-    context.warning(written.place, "there is no yearly total, because no rate of " + currency + " is known; write the cost in " + costs.currency +
-                                       ", or give costs.exchange." + currency);
+    context.warning(written.place, "there is no yearly total, because no rate of " + currency + " is known" +
+                                       as_hint("; write the cost in " + costs.currency + ", or give costs.exchange." + currency));
   return converted(costs, *written);
 }
 

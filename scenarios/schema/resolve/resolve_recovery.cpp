@@ -134,16 +134,14 @@ void check_recovery_region(const Written<std::string>& name, const Scenario& sce
 
 void warn_of_hopeful_steps(const OperationsDocument& written, const Scenario& scenario, const Operations& operations, Context& context) {
   if (written.standby && !written.standby->machines.given && *written.standby->kind == Standby::Kind::cold && has_own_sites(scenario))
-    context.warning(written.standby->decision.place,
-                    "a cold standby assumes machines within 40 min, as in a cloud; for your own sites, give that time under 'standby.machines'");
+    context.warning(written.standby->decision.place, "a cold standby assumes machines within 40 min, as in a cloud" +
+                                                         as_hint("; for your own sites, give that time under 'standby.machines'"));
   if (!operations.backup || !written.backup || !written.backup->takes.ok) return;
   for (const Cluster& cluster : scenario.clusters)
     if (const Duration copy = copy_time(scenario, cluster, operations.backup->every); copy > std::max(least_backup_time, 2 * *written.backup->takes))
-      return context.warning(
-          written.backup->takes.place,
-          fmt::format("a backup of this size takes about {:.0f} s, so more data are lost than this says; leave 'takes' out, or give "
-                      "the 'size' that a backup copies",
-                      seconds(copy)));
+      return context.warning(written.backup->takes.place,
+                             fmt::format("a backup of this size takes about {:.0f} s, so more data are lost than this says", seconds(copy)) +
+                                 as_hint("; leave 'takes' out, or give the 'size' that a backup copies"));
 }
 
 }  // namespace

@@ -209,12 +209,14 @@ void estimate_distances(const Place& place, const Catalogs& catalogs, const Dist
         context.explain_default(fmt::format("topology.distances.{} - {}", a, b), text(estimate->trip), estimate->source);
       }
       if (j >= most_warned) continue;
-      topology.unmeasured_trips.push_back(
-          estimate ? fmt::format("the round trip of {:.0f} ms between {} and {} is {}. Give a measured one under topology.distances",
-                                 1e3 * seconds(estimate->trip.p50), a, b, estimate->source)
-                   : fmt::format("the catalogue '{}' does not know the distance between {} and {}; taken for {}, say it under topology.distances",
-                                 distances.name, a, b, text(distances.other_region)));
-      context.warning(place, topology.unmeasured_trips.back());
+      const Wording warning =
+          estimate ? fmt::format("the round trip of {:.0f} ms between {} and {} is {}", 1e3 * seconds(estimate->trip.p50), a, b, estimate->source) +
+                         as_hint(". Give a measured one under topology.distances")
+                   : fmt::format("the catalogue '{}' does not know the distance between {} and {}; taken for {}", distances.name, a, b,
+                                 text(distances.other_region)) +
+                         as_hint(", say it under topology.distances");
+      topology.unmeasured_trips.push_back(warning.text);
+      context.warning(place, warning);
     }
   }
   topology.between.insert(topology.between.end(), estimates.begin(), estimates.end());

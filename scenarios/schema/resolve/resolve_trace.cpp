@@ -63,10 +63,9 @@ Result<void> choose_scope(const IncidentLog& log, Trace& trace, Scenario& scenar
   const std::string name_column = proposed_element(SettingStyle::key, "NAME");
   if (!trace.is_scope_given && !failure::is_cut(trace.effect)) {
     trace.scope = failure::Scope::cluster;
-    scenario.warnings.push_back({trace.place,
-                                 "the log names no elements, so each record hits the whole cluster. Confirm that with 'scope: cluster', "
-                                 "or name the column of the elements with " +
-                                     name_column});
+    scenario.warnings.push_back(
+        worded_error(trace.place, "the log names no elements, so each record hits the whole cluster" +
+                                      as_hint(". Confirm that with 'scope: cluster', or name the column of the elements with " + name_column)));
   }
   const std::size_t elements = names_of(scenario, trace.scope).size();
   if (elements == 1) return {};
@@ -149,19 +148,18 @@ Result<std::vector<IncidentRecord>> replayed_records(const IncidentLog& log, con
 
 // Warns where a replay gives another downtime than the log has.
 void warn_of_replay(const IncidentLog& log, const Trace& trace, Scenario& scenario) {
-  const auto warn = [&](std::string what) { scenario.warnings.push_back({trace.place, std::move(what)}); };
+  const auto warn = [&](const Wording& what) { scenario.warnings.push_back(worded_error(trace.place, what)); };
   const auto count = [&](const auto& matches) { return static_cast<std::size_t>(std::count_if(trace.faults.begin(), trace.faults.end(), matches)); };
   if (!trace.window && !log.coverage.window)
-    warn(
-        fmt::format("the trace lasts only from its first record to its last, {}. Without the quiet time around them, the downtime per year is too "
-                    "high. Say how long the log covers, as in 'window: 1year'",
-                    analysis::human_time(seconds(trace.length), 3)));
+    warn(fmt::format("the trace lasts only from its first record to its last, {}. Without the quiet time around them, the downtime per year is too "
+                     "high",
+                     analysis::human_time(seconds(trace.length), 3)) +
+         as_hint(". Say how long the log covers, as in 'window: 1year'"));
   const double replayed_s = scenario.simulation.years * seconds_a_year;
   if (const std::size_t late = count([&](const Trace::Fault& fault) { return seconds(fault.begin) >= replayed_s; }); late > 0 && !trace.rotate)
-    warn(
-        fmt::format("each replication replays only the first {} of the trace, and misses {} of its {} faults. Use 'rotate: true', or raise "
-                    "simulation.years",
-                    analysis::human_time(replayed_s, 3), late, trace.faults.size()));
+    warn(fmt::format("each replication replays only the first {} of the trace, and misses {} of its {} faults", analysis::human_time(replayed_s, 3),
+                     late, trace.faults.size()) +
+         as_hint(". Use 'rotate: true', or raise simulation.years"));
   std::set<Duration> days;
   const auto shares_day = [&](const IncidentRecord& record) { return record.lacks_time_of_day && !days.insert(record.start).second; };
   if (std::ranges::any_of(log.records, shares_day))

@@ -70,10 +70,11 @@ void warn_of_sites_as_zones(const Node& root, const Scenario& scenario, Context&
     const Region& region = scenario.topology.regions[r];
     const std::string sign = sign_of_sites(region, scenario.topology);
     if (sign.empty()) continue;
-    context.warning(r < written.items.size() ? written.items[r].place : written.place,
-                    sign +
-                        ", but the catalogue on-prem takes them for halls of one site, which fail together. Write the sites as "
-                        "'regions: [{name: dc1, zones: [hall]}, {name: dc2, zones: [hall]}]', with the round trips under topology.distances");
+    context.warning(
+        r < written.items.size() ? written.items[r].place : written.place,
+        sign + ", but the catalogue on-prem takes them for halls of one site, which fail together" +
+            as_hint(". Write the sites as "
+                    "'regions: [{name: dc1, zones: [hall]}, {name: dc2, zones: [hall]}]', with the round trips under topology.distances"));
   }
 }
 

@@ -100,10 +100,9 @@ class StorageSizer {
     const Component* storage = storage_component(cluster);
     if (storage == nullptr || storage->spec.needed != Enough::majority || !is_doubled(scenario_, cluster, *storage)) return;
     if (const int replicas = storage->spec.replicas; replicas >= 3 && replicas < 6)
-      context_.warning(place,
-                       fmt::format("each region has its own secondary storage, here of {} and {} nodes, so the loss of one node can stop it. For "
-                                   "three in each, set 'components: {{secondaryStorage: {{replicas: 6}}}}'",
-                                   replicas - replicas / 2, replicas / 2));
+      context_.warning(place, fmt::format("each region has its own secondary storage, here of {} and {} nodes, so the loss of one node can stop it",
+                                          replicas - replicas / 2, replicas / 2) +
+                                  as_hint(". For three in each, set 'components: {secondaryStorage: {replicas: 6}}'"));
   }
 
  private:

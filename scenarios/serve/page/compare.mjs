@@ -139,7 +139,7 @@ function compare_view() {
       !has_same_terms && sharing_offer(),
       board_figure(answer.board),
       ...side_by_side(answer.table),
-      el('div', {class: 'remarks'}, alarms(answer.alarms.map(without_options))),
+      el('div', {class: 'remarks'}, alarms(answer.alarms)),
       el('div', {class: 'advice'}, paper_part('The decision paper', page)),
     );
   }

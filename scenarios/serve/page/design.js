@@ -53,19 +53,12 @@ function design_sidebar({paste, settings}) {
 function design_verdict() {
   const [verdict, others] = [el('p', {class: 'verdict'}), el('div', {class: 'remarks'})];
   when('shown', () => {
-    const {kind, text, requirements} = found.run.design_verdict,
-      is_judged = kind !== 'met' || requirements > 0,
-      others_said = [];
-    let words = text;
-    // The verdict has the first sentence of an alarm that decides it. It gets the others too, so that each alarm appears once.
-    for (const alarm of kept.shown.brief.alarms.filter(one => !text.includes(one))) {
-      const [first] = alarm.split(/(?<=\.) /);
-      if (text.includes(first)) words = words.replace(first, () => without_options(alarm));
-      else others_said.push(without_options(alarm));
-    }
+    const {kind, requirements} = found.run.design_verdict,
+      {words, other_alarms} = kept.shown.verdict,
+      is_judged = kind !== 'met' || requirements > 0;
     verdict.className = `verdict ${is_judged ? kind : 'undecided'}`;
     verdict.textContent = (is_judged ? `${{met: '✓', undecided: '?'}[kind] ?? '✗'} ` : '') + reworded(expected(words));
-    refill(others, alarms(others_said));
+    refill(others, alarms(other_alarms));
   });
   return [verdict, others];
 }
@@ -76,7 +69,7 @@ function idle_note({note, partitions}) {
 }
 
 const folded_notes = (notes, subject, open) =>
-  notes.length > 0 && el('details', {open}, el('summary', null, `${counted(notes.length, 'note', 'notes')} on ${subject}`), notes.map(note => verbatim('p', null, sentence(without_options(note)))));
+  notes.length > 0 && el('details', {open}, el('summary', null, `${counted(notes.length, 'note', 'notes')} on ${subject}`), notes.map(note => verbatim('p', null, sentence(note))));
 
 function incident_note({breakables}) {
   const first = breakables.find(one => one.group === 'Incident');

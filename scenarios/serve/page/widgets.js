@@ -72,6 +72,3 @@ async function save_made_file(name, type, request, text, box) {
   show_errors(box, errors);
   if (answer) save_file(name, type, answer.text);
 }
-
-// The page has fields where the command line has options and keys.
-const without_options = text => text.replace(/ Give yours with .*\.$| \(--[\w, -]+\)| See design\.yaml:.*\.$/g, '');

@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/stats/known_metrics.hpp"
+#include "scenarios/compare/compare.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/report/paper_json.hpp"
 #include "scenarios/report/stored_advice.hpp"
@@ -43,6 +44,7 @@ cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 1, replica
              .scenario = &scenarios_.back()});
   }
   Paper paper() const { return comparison_paper(sides_, {}); }
+  Paper paper_with_answer() const { return comparison_paper(sides_, comparison(sides_).answer); }
 
   const std::string four_nines = "expect: [uptime.all >= 99.99%]";
 
@@ -60,6 +62,16 @@ TEST_F(ComparisonPaper, RecommendsTheCheapestDesignThatMeetsItsExpectations) {
   EXPECT_THAT(made.options, ElementsAre("enough", "best", "weak"));
   EXPECT_EQ(made.first, 2U);
   EXPECT_THAT(made.figures.front().cells.back().note, HasSubstr("misses an availability of at least 99.99 % by 7.5 h a year"));
+}
+
+TEST_F(ComparisonPaper, KeepsAQuotedNameOfAnAlarmAndPrintsNoHint) {
+  const Wording words = "St. Gallen is full; the pool 'fast' stops." + as_detail(" That doubles its costs.") + as_hint(" Buy disks.");
+  add("full", 100, 40, four_nines).alarms = {worded_alarm(analysis::Alarm::Kind::cannot_work, "main", words)};
+  add("fine", 300, 40, four_nines);
+  const Paper made = paper_with_answer();
+  EXPECT_THAT(made.alarms, testing::Contains("full: " + words.fact));
+  EXPECT_EQ(made.figures.front().cells.back().note, "St. Gallen is full; the pool 'fast' stops.");
+  EXPECT_THAT(markdown(made), testing::Not(HasSubstr("Buy disks")));
 }
 
 TEST_F(ComparisonPaper, JudgesADesignWithoutExpectationsByThoseOfAnother) {

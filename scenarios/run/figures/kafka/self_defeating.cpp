@@ -46,46 +46,43 @@ std::optional<std::pair<Topic, std::string>> flawed_topics(const Cluster& cluste
   return std::pair(all.front(), analysis::capitalized(topic_said(all.front())) + more + ": ");
 }
 
-std::optional<std::string> one_replica(const InSyncDesign& design) {
+std::optional<Wording> one_replica(const InSyncDesign& design) {
   const auto flawed =
       flawed_topics(design.cluster, [](const Topic& topic) { return topic.replication == 1; });
   if (!flawed) return std::nullopt;
   return flawed->second + (flawed->second.empty() ? "With" : "with") +
-         " one replica, every restart of a broker stops its partitions, and a lost disk loses them. Use 3 "
-         "replicas and min.insync.replicas=2.";
+         " one replica, every restart of a broker stops its partitions, and a lost disk loses them." +
+         as_detail(" Use 3 replicas and min.insync.replicas=2.");
 }
 
-std::optional<std::string> minimum_of_all(const InSyncDesign& design) {
+std::optional<Wording> minimum_of_all(const InSyncDesign& design) {
   const auto flawed = flawed_topics(
       design.cluster, [](const Topic& topic) { return topic.replication > 1 && topic.tolerated() == 0; });
   if (!flawed) return std::nullopt;
   const int replicas = flawed->first.replication;
   return fmt::format(
-      "{}min.insync.replicas equals the {} replicas, so every restart of a broker stops the {} of its "
-      "partitions. {}.",
-      flawed->second, replicas, design.rules.acks == world::Acks::all ? "producers" : "consumers",
-      replicas == 2 ? "Use 3 replicas" : fmt::format("Set it to {}", replicas - 1));
+             "{}min.insync.replicas equals the {} replicas, so every restart of a broker stops the {} of its "
+             "partitions.",
+             flawed->second, replicas, design.rules.acks == world::Acks::all ? "producers" : "consumers") +
+         as_detail(replicas == 2 ? " Use 3 replicas." : fmt::format(" Set it to {}.", replicas - 1));
 }
 
-std::optional<std::string> fragile_offsets(const InSyncDesign& design) {
+std::optional<Wording> fragile_offsets(const InSyncDesign& design) {
   const auto offsets = std::ranges::find_if(design.cluster.topics, &Topic::holds_offsets);
   if (offsets == design.cluster.topics.end() || offsets->tolerated() > 0) return std::nullopt;
-  return "The topic of offsets can spare no replica, so every restart of a broker stops consumer groups. "
-         "Give it 3 replicas and "
-         "min.insync.replicas=2.";
+  return "The topic of offsets can spare no replica, so every restart of a broker stops consumer groups." +
+         as_detail(" Give it 3 replicas and min.insync.replicas=2.");
 }
 
-std::optional<std::string> small_buffers(const InSyncDesign& design) {
+std::optional<Wording> small_buffers(const InSyncDesign& design) {
   constexpr double worth_an_alarm = 2;
   if (design.unbuffered_per_s < worth_an_alarm * design.carried_per_s || design.carried_per_s <= 0)
     return std::nullopt;
   const double bytes = command_bytes_of(design.cluster);
-  return fmt::format(
-      "Over this distance, socket buffers limit replication to {}. For {}, set "
-      "replica.socket.receive.buffer.bytes=-1 and "
-      "socket.send.buffer.bytes=-1.",
-      analysis::carried_said(design.carried_per_s, bytes),
-      analysis::carried_said(design.unbuffered_per_s, bytes));
+  return fmt::format("Over this distance, socket buffers limit replication to {}.",
+                     analysis::carried_said(design.carried_per_s, bytes)) +
+         as_detail(" For " + analysis::carried_said(design.unbuffered_per_s, bytes) +
+                   ", set replica.socket.receive.buffer.bytes=-1 and socket.send.buffer.bytes=-1.");
 }
 
 void put_capacities(const Scenario& scenario, const world::Options& world, std::size_t index,
@@ -107,7 +104,7 @@ void put_capacities(const Scenario& scenario, const world::Options& world, std::
   design.unbuffered_per_s = capacity_of(unbuffered).per_s;
 }
 
-std::optional<std::string> too_few_racks(const InSyncDesign& design) {
+std::optional<Wording> too_few_racks(const InSyncDesign& design) {
   const Cluster& cluster = design.cluster;
   if (design.without_zone.size() != 2 || is_placed_at_random(cluster) ||
       design.rules.min_replicas >= cluster.replication)
@@ -118,42 +115,42 @@ std::optional<std::string> too_few_racks(const InSyncDesign& design) {
   if (stopped == 0 || lacks_pinning(cluster, design.places))
     return std::nullopt;  // Another alarm is about pinning.
   return fmt::format(
-      "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below min.insync.replicas. "
-      "Use a third zone, or {} replicas.",
-      cluster.replication, stopped, cluster.partitions, 2 * design.rules.min_replicas);
+             "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below "
+             "min.insync.replicas.",
+             cluster.replication, stopped, cluster.partitions) +
+         as_detail(fmt::format(" Use a third zone, or {} replicas.", 2 * design.rules.min_replicas));
 }
 
 // If racks alone would let it survive every zone, another alarm says so.
-std::optional<std::string> no_racks(const InSyncDesign& design) {
+std::optional<Wording> no_racks(const InSyncDesign& design) {
   const Cluster& cluster = design.cluster;
   if (design.without_zone.size() < 2 || cluster.replication == 1 || !is_placed_at_random(cluster) ||
       lacks_pinning(cluster, design.places))
     return std::nullopt;
-  return "Without broker.rack, replicas are placed without regard to zones. Set it, then write 'placement: "
-         "across-zones'.";
+  return "Without broker.rack, replicas are placed without regard to zones." +
+         as_detail(" Set it" + as_hint(", then write 'placement: across-zones'") + ".");
 }
 
-std::optional<std::string> controllers_in_one_zone(const InSyncDesign& design) {
+std::optional<Wording> controllers_in_one_zone(const InSyncDesign& design) {
   const auto only_lacks_controllers = [](const world::PartitionCounts& counts) {
     return counts.without_controllers > 0;
   };
   if (std::ranges::none_of(design.without_zone, only_lacks_controllers)) return std::nullopt;
   return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas "
-         "elsewhere. Spread the controllers over "
-         "three zones.";
+         "elsewhere." +
+         as_detail(" Spread the controllers over three zones.");
 }
 
 // The simulation has no late heartbeat, fetch or answer, so it shows only what such timers gain.
-std::optional<std::string> short_timers(const InSyncDesign& design) {
+std::optional<Wording> short_timers(const InSyncDesign& design) {
   constexpr Duration fetch_wait = 500ms;  // Kafka's ReplicationConfigs, replica.fetch.wait.max.ms.
   constexpr Duration usual_pause = 1s;    // An assumption.
   if (design.rules.lag < fetch_wait)
     return "Kafka does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 "
            "by default.";
   if (design.rules.session < 2 * design.rules.heartbeat)
-    return "One lost heartbeat fences a healthy broker, which the figures leave out. Make "
-           "broker.session.timeout.ms at least twice "
-           "broker.heartbeat.interval.ms.";
+    return "One lost heartbeat fences a healthy broker, which the figures leave out." +
+           as_detail(" Make broker.session.timeout.ms at least twice broker.heartbeat.interval.ms.");
   if (client_rules_of(design.cluster).keep_alive.most < usual_pause)
     return "With a request.timeout.ms below 1000, producers also give up on healthy brokers, which the "
            "figures leave out.";
@@ -162,7 +159,7 @@ std::optional<std::string> short_timers(const InSyncDesign& design) {
 
 struct SelfDefeat {
   const char* subject;  // Result files store the subjects, so they must not be renamed.
-  std::optional<std::string> (*sentence)(const InSyncDesign&);
+  std::optional<Wording> (*sentence)(const InSyncDesign&);
 };
 
 constexpr std::array self_defeats{SelfDefeat{"one_replica", one_replica},
@@ -192,9 +189,9 @@ std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, con
         scenario.clusters.size() > 1 ? analysis::plain(design.cluster.name) + ": " : "";
     for (const SelfDefeat& rule : self_defeats)
       if (const auto sentence = rule.sentence(design))
-        alarms.push_back(unless_unread(
-            {analysis::Alarm::Kind::self_defeating, design.cluster.name, prefix + *sentence, {rule.subject}},
-            scenario));
+        alarms.push_back(unless_unread(worded_alarm(analysis::Alarm::Kind::self_defeating,
+                                                    design.cluster.name, prefix + *sentence, {rule.subject}),
+                                       scenario));
   }
   return alarms;
 }

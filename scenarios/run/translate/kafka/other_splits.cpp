@@ -27,14 +27,11 @@ namespace {
 analysis::Alarm split_alarm(const Scenario& scenario, const Cluster& cluster, const char* subject,
                             const std::string& finding, double margin) {
   const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(cluster.name) + ": " : "";
-  return {
-      analysis::Alarm::Kind::conditional,
-      cluster.name,
-      fmt::format("{}If the load is split evenly over the partitions (assumed), {}. Give the topics their "
-                  "'throughput'.",
-                  prefix, finding),
-      {subject},
-      {{"an even split", margin}}};
+  const Wording words = prefix + "If the load is split evenly over the partitions (assumed), " + finding +
+                        '.' + as_hint(" Give the topics their 'throughput'.");
+  analysis::Alarm alarm = worded_alarm(analysis::Alarm::Kind::conditional, cluster.name, words, {subject});
+  alarm.limits = {{"an even split", margin}};
+  return alarm;
 }
 
 double assigned_share_of(const Cluster& cluster) {
