@@ -107,12 +107,11 @@ const std::vector<Ban>& bans() {
        pattern(R"(\bquorum::majority\b|\beffect\s*[=!]=|([=!]=|\bcase)\s*(failure::)?Effect::|\busing\s+enum\s+(failure::)?Effect\b)"),
        "a command decides what a fault does: ask world::Consequences or failure::traits()"},
       // Old result files have some values only in their sentences, and an Error has the reason of a failed write only in the words of the system.
-      // fit_command.cpp takes no fact from an error: it removes the quoted cells of a log, which may be secret.
       {all_layers,
        Look::code,
        pattern(R"(\b(method|what|because|how|why|provenance)\.(starts_with|ends_with|r?find)\()"),
        "parses a sentence: store the fact as a value",
-       {"analysis/export/stored_values.cpp", "scenarios/schema/basis_text.cpp", "scenarios/cli/commands/fit_command.cpp"}},
+       {"analysis/export/stored_values.cpp", "scenarios/schema/basis_text.cpp"}},
       // The import recognises products by the names of their images and charts, so it may look for those.
       {users_of_profiles,
        Look::text,

@@ -98,23 +98,6 @@ Result<IncidentLog> read_log_to_fit(const std::string& text, const std::string& 
   return log;
 }
 
-// Leaves out lists of a log's values, and quoted cells that are neither a time nor a short word.
-Errors without_cells(Errors all, const std::string& text) {
-  constexpr std::size_t longest_word = 16;
-  for (Error& error : all) {
-    std::string& what = error.what;
-    if (const std::size_t list = what.find("; there are "); list != std::string::npos) what.erase(list, what.rfind(". Use '") - list);
-    for (std::size_t open = 0; (open = what.find(" '", open)) != std::string::npos; open += 2) {
-      const std::string cell = what.substr(open + 2, what.find('\'', open + 2) - open - 2);
-      const bool is_time = cell.find_first_not_of("0123456789 .,:/+-TZAPM") == std::string::npos;
-      const bool is_word = cell.size() <= longest_word && cell.find_first_of("/:={<") == std::string::npos;
-      if (!is_time && !is_word && text.find(cell.substr(0, longest_word)) != std::string::npos) what.replace(open + 2, cell.size(), "...");
-    }
-    if (const std::size_t url = what.find("://"); url != std::string::npos) what.replace(url, std::string::npos, "...");
-  }
-  return all;
-}
-
 // A file that is not recognised as a log may be one of a deployment, with secrets. The reader of tables would quote them as names of columns.
 std::string errors_of_log(const Errors& errors, const std::string& path, const std::string& saved, const IncidentColumns& columns) {
   const std::string text = log_text(saved);
@@ -132,12 +115,14 @@ tl::expected<IncidentLog, Exit> outage_log(const std::string& path, const FitOpt
     log_errors(text.error());
     return tl::unexpected(Exit::input_or_output);
   }
-  auto log = read_log(*text, path, options.columns, SettingStyle::option, {.window = options.window});
+  IncidentColumns columns = options.columns;
+  columns.quoting = CellQuoting::harmless;
+  auto log = read_log(*text, path, columns, SettingStyle::option, {.window = options.window});
   if (!log) {
-    log_plain(render(without_cells(log.error(), log_text(*text)), std::string_view()));
+    log_plain(render(log.error(), std::string_view()));
     return tl::unexpected(Exit::scenario_invalid);
   }
-  log_warnings_of_log(without_cells(log->warnings, log_text(*text)));
+  log_warnings_of_log(log->warnings);
   return *std::move(log);
 }
 

@@ -10,6 +10,7 @@
 #include "scenarios/schema/logs/log_columns.hpp"
 #include "scenarios/schema/logs/log_dates.hpp"
 #include "scenarios/schema/logs/log_numbers.hpp"
+#include "scenarios/schema/logs/log_quoting.hpp"
 #include "scenarios/text/accents.hpp"
 #include "scenarios/text/decode.hpp"
 #include "sim/base/characters.hpp"
@@ -69,7 +70,8 @@ const std::string usual_duration = "duration";
 
 class Columns {
  public:
-  Columns(const CsvTable& table, SettingStyle style, Errors& errors) : table_(table), style_(style), errors_(errors) {}
+  Columns(const CsvTable& table, SettingStyle style, CellQuoting quoting, Errors& errors)
+      : table_(table), style_(style), quoting_(quoting), errors_(errors) {}
   // `what` is the word for this column in the option --column.
   std::size_t find(const std::string& name, const char* what = nullptr) {
     const std::size_t found = find_column(table_.names, name);
@@ -77,7 +79,7 @@ class Columns {
     const std::string hint = style_ == SettingStyle::option && what != nullptr ? std::string(". Use '--column ") + what + "=NAME'" : "";
     std::vector<std::string> known;
     std::copy_if(table_.names.begin(), table_.names.end(), std::back_inserter(known), [](const std::string& each) { return !each.empty(); });
-    errors_.push_back({Place{table_.file, table_.line, 1}, "no column is called '" + name.substr(0, 80) + "'" + did_you_mean(name, known) + hint});
+    errors_.push_back({Place{table_.file, table_.line, 1}, "no column is called '" + name.substr(0, 80) + "'" + names_suggested(name, known, quoting_) + hint});
     return found;
   }
   std::vector<std::size_t> find(const std::vector<std::string>& names, const char* what) {
@@ -90,6 +92,7 @@ class Columns {
  private:
   const CsvTable& table_;
   SettingStyle style_;
+  CellQuoting quoting_;
   Errors& errors_;
 };
 
@@ -137,7 +140,7 @@ class Times {
     std::vector<LogTime> times;
     std::vector<Duration*> out;
     const auto add = [&](const CsvRecord& row, std::size_t column, const std::string& text, Duration& to) {
-      times.push_back({text, table_.names[column], row.line});
+      times.push_back({text, table_.names[column], row.line, columns_.quoting});
       out.push_back(&to);
     };
     std::vector<std::optional<Duration>> lengths(rows.size());
@@ -159,7 +162,7 @@ class Times {
       if (is_open(text)) {
         records[i].is_open = true;
         if (columns_.open_until.empty())
-          wrong(row.line, "'" + table_.names[end] + "' is '" + text + "'; if the outage was still open, say until when it counts: '" +
+          wrong(row.line, cell_said(table_.names[end], text) + "; if the outage was still open, say until when it counts: '" +
                               setting(style_, "--open-until", "openUntil") + (has_offsets ? "2025-12-31T00:00Z'" : "2025-12-31'"));
         else if (clear)
           records[i].end = *clear;
@@ -237,17 +240,21 @@ class Times {
     if (errors_.size() < most_table_errors) errors_.push_back({Place{table_.file, line, 1}, std::move(what)});
   }
 
+  // "'start' is 'soon'"
+  std::string cell_said(const std::string& column, const std::string& cell) const {
+    return '\'' + column + "' is " + quoted_cell(cell.substr(0, 60), columns_.quoting);
+  }
+
   void wrong_length(const CsvRecord& row, std::size_t column) {
     const std::string& text = row.fields[column];
+    const std::string found = cell_said(table_.names[column], text);
     if (has_two_parts(text))
-      return wrong(row.line, "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "': hours and minutes, or minutes and seconds? Use " +
-                                 proposed(style_, "--duration-unit", "durationUnit", "h") + " or " +
-                                 proposed(style_, "--duration-unit", "durationUnit", "min"));
+      return wrong(row.line, found + ": hours and minutes, or minutes and seconds? Use " + proposed(style_, "--duration-unit", "durationUnit", "h") +
+                                 " or " + proposed(style_, "--duration-unit", "durationUnit", "min"));
     if (text.ends_with('M') && read_length(text + "in"))
-      return wrong(row.line,
-                   "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "', and M could mean minutes or months. Write 'min' or 'months'");
+      return wrong(row.line, found + ", and M could mean minutes or months. Write 'min' or 'months'");
     const bool lacks_unit = is_bare_number(text) && columns_.duration_unit.empty() && unit_in_name(table_.names[column]).empty();
-    wrong(row.line, "'" + table_.names[column] + "' is '" + text.substr(0, 60) + "'; expected a length with its unit, such as '4h 30m' or '4:30:00'" +
+    wrong(row.line, found + "; expected a length with its unit, such as '4h 30m' or '4:30:00'" +
                         (lacks_unit ? ". Give the unit, as in " + proposed(style_, "--duration-unit", "durationUnit", "min") : ""));
   }
 
@@ -283,8 +290,7 @@ class Times {
     }
     for (std::size_t i = 0; i < out.size(); ++i)
       if (!read_time(times[i].text, columns_.time_format, *out[i]))
-        wrong(times[i].line,
-              "'" + times[i].column + "' is '" + times[i].text.substr(0, 60) + "'; expected a time as '" + columns_.time_format + "' says");
+        wrong(times[i].line, cell_said(times[i].column, times[i].text) + "; expected a time as '" + columns_.time_format + "' says");
   }
 
   const CsvTable& table_;
@@ -362,7 +368,7 @@ bool read_seconds_exactly(std::string_view text, Duration& out) {
 
 Result<std::vector<IncidentRecord>> incidents_of(const CsvTable& table, const IncidentColumns& columns, SettingStyle style) {
   Errors errors;
-  Columns find(table, style, errors);
+  Columns find(table, style, columns.quoting, errors);
   const bool has_length = !columns.duration.empty() || (columns.end == IncidentColumns().end && find_column(table.names, columns.end) == table.names.size() &&
                                                         find_column(table.names, usual_duration) < table.names.size());
   const std::string length = columns.duration.empty() ? usual_duration : columns.duration;

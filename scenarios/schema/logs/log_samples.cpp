@@ -13,6 +13,7 @@
 
 #include "analysis/stats/text.hpp"
 #include "scenarios/schema/logs/log_columns.hpp"
+#include "scenarios/schema/logs/log_quoting.hpp"
 #include "scenarios/text/quantity.hpp"
 #include "scenarios/text/shortened.hpp"
 #include "scenarios/text/table.hpp"
@@ -53,7 +54,7 @@ const JsonValue* series_list(const JsonValue& root) {
   return is_bare ? &root : nullptr;
 }
 
-Result<UpSeries> read_up_series(const JsonValue& written, const std::string& file) {
+Result<UpSeries> read_up_series(const JsonValue& written, const std::string& file, CellQuoting quoting) {
   const JsonValue* values = written.find("values");
   if (values == nullptr)
     return fail(Place{file, written.line, 1}, "this series has no 'values'; save the answer of /api/v1/query_range, not of /api/v1/query");
@@ -68,21 +69,21 @@ Result<UpSeries> read_up_series(const JsonValue& written, const std::string& fil
     if (text == "NaN") continue;
     const std::optional<double> value = read_number(text);
     if (value != 0.0 && value != 1.0)
-      return fail(place, fmt::format("a sample is '{}'; expected 1 for up or 0 for down, as in the query 'up'", shortened(text)));
+      return fail(place, fmt::format("a sample is {}; expected 1 for up or 0 for down, as in the query 'up'", quoted_cell(shortened(text), quoting)));
     series.samples.push_back({std::chrono::milliseconds{std::llround(*time * 1000)}, value == 1.0, sample.line});
   }
   return series;
 }
 
-Result<std::vector<UpSeries>> read_all_series(const std::vector<JsonValue>& roots, const std::string& file) {
+Result<std::vector<UpSeries>> read_all_series(const std::vector<JsonValue>& roots, const std::string& file, CellQuoting quoting) {
   std::vector<UpSeries> all;
   for (const JsonValue& root : roots) {
     const JsonValue* list = series_list(root);
     if (const JsonValue* error = root.find("error"); list == nullptr && error != nullptr)
-      return fail(Place{file, error->line, 1}, fmt::format("Prometheus answered with an error: {}", error->text.substr(0, 200)));
+      return fail(Place{file, error->line, 1}, fmt::format("Prometheus answered with an error: {}", without_url(error->text.substr(0, 200), quoting)));
     if (list == nullptr) return fail(Place{file, root.line, 1}, "expected another answer of Prometheus, with 'data.result'");
     for (const JsonValue& written : list->members) {
-      auto series = read_up_series(written, file);
+      auto series = read_up_series(written, file, quoting);
       if (!series) return fail(std::move(series.error()));
       if (!series->samples.empty()) all.push_back(*std::move(series));
     }
@@ -146,7 +147,7 @@ class UpReader {
     const std::vector<std::string> known = label_names();
     for (const std::string& name : used)
       if (!std::binary_search(known.begin(), known.end(), name))
-        return fail(place, fmt::format("no label is called '{}'{}", shortened(name), did_you_mean(name, known)));
+        return fail(place, fmt::format("no label is called '{}'{}", shortened(name), names_suggested(name, known, columns_.quoting)));
     std::erase_if(series_, [&](const UpSeries& series) {
       return std::any_of(allowed.begin(), allowed.end(), [&](const auto& rule) { return !rule.second.contains(series.label(rule.first)); });
     });
@@ -286,8 +287,8 @@ class UpReader {
                       "with a condition, or name elements with {}",
                       analysis::human_time(disputed_s_, 3), proposed_element(style_, "LABEL")));
     if (!never_up_.empty())
-      warn(fmt::format("elements that are never up ({}), such as '{}', count as down all the time. If they were retired, leave them out of the query",
-                       never_up_.size(), shortened(never_up_.front())));
+      warn(fmt::format("elements that are never up ({}), such as {}, count as down all the time. If they were retired, leave them out of the query",
+                       never_up_.size(), quoted_cell(shortened(never_up_.front()), columns_.quoting)));
     if (const double blind_s = gaps() == MissingSamples::down && log_.elements.size() > 1 ? blind_seconds() : 0; blind_s > 0)
       warn(fmt::format("no series has samples for {}, and that counts as downtime of all elements. It may be an outage of Prometheus itself",
                        analysis::human_time(blind_s, 3)));
@@ -299,12 +300,12 @@ class UpReader {
       const bool is_chosen = std::any_of(columns_.where.begin(), columns_.where.end(), [&](const auto& rule) { return rule.first == label; });
       if (values.size() < 2 || is_chosen) continue;
       warn(fmt::format("the series belong to {} {}s, and all count as elements of one kind. Choose one, as in {}", values.size(), label,
-                       proposed_condition(style_, label, *values.rbegin())));
+                       proposed_condition(style_, label, without_url(*values.rbegin(), columns_.quoting))));
       break;
     }
     for (const std::string& metric : values_of_label("__name__")) {
       if (metric.empty() || metric == "up" || metric == "probe_success" || metric.ends_with("_up")) continue;
-      return warn(fmt::format("the metric '{}' is read like 'up': 1 means up, and 0 means down", shortened(metric)));
+      return warn(fmt::format("the metric {} is read like 'up': 1 means up, and 0 means down", quoted_cell(shortened(metric), columns_.quoting)));
     }
   }
 
@@ -327,7 +328,7 @@ bool is_prometheus_answer(const std::vector<JsonValue>& roots) {
 }
 
 Result<IncidentLog> log_of_samples(const std::vector<JsonValue>& roots, const std::string& file, const IncidentColumns& columns, SettingStyle style) {
-  auto series = read_all_series(roots, file);
+  auto series = read_all_series(roots, file, columns.quoting);
   if (!series) return fail(std::move(series.error()));
   return UpReader(*std::move(series), file, columns, style).read();
 }

@@ -15,6 +15,7 @@
 #include "scenarios/schema/logs/log_cells.hpp"
 #include "scenarios/schema/logs/log_columns.hpp"
 #include "scenarios/schema/logs/log_numbers.hpp"
+#include "scenarios/schema/logs/log_quoting.hpp"
 #include "scenarios/schema/logs/log_rows.hpp"
 #include "scenarios/text/accents.hpp"
 #include "scenarios/text/quantity.hpp"
@@ -35,10 +36,10 @@ double seconds_in(const std::vector<IncidentRecord>& records) {
 using ValueCounts = std::vector<std::pair<std::string, std::size_t>>;
 
 // "minor (31), major (4), and 2 more"
-std::string value_counts_text(const ValueCounts& values) {
+std::string value_counts_text(const ValueCounts& values, CellQuoting quoting) {
   std::vector<std::string> shown;
   for (std::size_t i = 0; i < std::min<std::size_t>(values.size(), 5); ++i)
-    shown.push_back(fmt::format("{} ({})", shortened(values[i].first), values[i].second));
+    shown.push_back(fmt::format("{} ({})", shortened(without_url(values[i].first, quoting)), values[i].second));
   if (values.size() > shown.size()) shown.push_back(fmt::format("and {} more", values.size() - shown.size()));
   return shown.empty() ? "no values" : fmt::format("{}", fmt::join(shown, ", "));
 }
@@ -273,8 +274,8 @@ class LogTableReader {
       const IncidentRecord& record = records[i];
       const CellElements cell = element_ ? values_in(table_.records[i], *element_) : CellElements{{record.element}};
       if (cell.reading == CellElements::Reading::guessed && !std::exchange(has_guessed, true))
-        warn(record.line, fmt::format("'{}' is read as {}; if that is wrong, give each element a row and a name without commas",
-                                      shortened(record.element), analysis::counted(cell.names.size(), "elements")));
+        warn(record.line, fmt::format("{} is read as {}; if that is wrong, give each element a row and a name without commas",
+                                      quoted_cell(shortened(record.element), columns_.quoting), analysis::counted(cell.names.size(), "elements")));
       for (const std::string& name : cell.names) {
         const auto is_wanted = [&](const std::string& value) { return wanted->second.contains(with_joined_accents(value)); };
         if (wanted != allowed_.end() && !is_wanted(name) && !is_wanted(record.element)) continue;
@@ -315,7 +316,8 @@ class LogTableReader {
     const ValueCounts known = values_by_frequency(column);
     for (const auto& value : known) values.erase(with_joined_accents(value.first));
     for (const std::string& value : values)
-      warn(0, fmt::format("no record has '{}' in '{}', which has {}", shortened(value), shortened(table_.names[column]), value_counts_text(known)));
+      warn(0, fmt::format("no record has '{}' in '{}', which has {}", shortened(value), shortened(table_.names[column]),
+                          value_counts_text(known, columns_.quoting)));
   }
 
   // A list of incidents often has several services, and incidents that stopped nothing.
@@ -328,10 +330,12 @@ class LogTableReader {
       const ValueCounts values = values_by_frequency(column_of(names.front()));
       const std::string severe = role == ColumnRole::impact ? most_severe(values) : "";
       if (values.empty() || (values.size() == 1 && (role == ColumnRole::service || !severe.empty()))) continue;
-      const std::string advice = values.size() == 1 ? ""
-                                                    : ". Choose incidents with a condition such as " +
-                                                          proposed_condition(style_, names.front(), severe.empty() ? values.front().first : severe);
-      warn(0, fmt::format("every incident counts as a full outage, whatever '{}' says: {}{}", shortened(names.front()), value_counts_text(values), advice));
+      const std::string advice =
+          values.size() == 1 ? ""
+                             : ". Choose incidents with a condition such as " +
+                                   proposed_condition(style_, names.front(), severe.empty() ? without_url(values.front().first, columns_.quoting) : severe);
+      warn(0, fmt::format("every incident counts as a full outage, whatever '{}' says: {}{}", shortened(names.front()),
+                          value_counts_text(values, columns_.quoting), advice));
     }
   }
 

@@ -11,6 +11,7 @@
 #include "scenarios/schema/logs/log_columns.hpp"
 #include "scenarios/schema/logs/log_dates.hpp"
 #include "scenarios/schema/logs/log_numbers.hpp"
+#include "scenarios/schema/logs/log_quoting.hpp"
 #include "scenarios/text/quantity.hpp"
 
 namespace nines::scenarios {
@@ -98,7 +99,8 @@ class LogTimeReader {
   void error(const LogTime& time, const std::string& what) {
     if (errors_.size() < most_table_errors) errors_.push_back({Place{file_, time.line, 1}, what});
   }
-  static std::string shown_time(const LogTime& time) { return '\'' + time.column + "' is '" + time.text.substr(0, 60) + '\''; }
+  static std::string quoted_time(const LogTime& time) { return quoted_cell(time.text.substr(0, 60), time.quoting); }
+  static std::string shown_time(const LogTime& time) { return '\'' + time.column + "' is " + quoted_time(time); }
   std::string use(const char* first, const char* second) const { return " Use '" + key_ + first + "' or '" + key_ + second + '\''; }
 
   void read_numbers() {
@@ -199,8 +201,8 @@ class LogTimeReader {
         std::find_if(dates.begin(), dates.end(), [](const WrittenDate& date) { return date.offset.value_or(Duration{0}) != Duration{0}; });
     for (std::size_t i = 0; i < dates.size(); ++i) {
       if (dates[i].is_clear() != dates.front().is_clear() || (!dates[i].is_clear() && dates[i].separator != dates.front().separator))
-        error(times_[i], shown_time(times_[i]) + ", but '" + times_.front().column + "' in line " + std::to_string(times_.front().line) + " is '" +
-                             times_.front().text.substr(0, 60) + "'; write all dates in the same way");
+        error(times_[i], shown_time(times_[i]) + ", but '" + times_.front().column + "' in line " + std::to_string(times_.front().line) + " is " +
+                             quoted_time(times_.front()) + "; write all dates in the same way");
       else if (offset != dates.end() && !dates[i].offset)
         error(times_[i], shown_time(times_[i]) + ", without an offset from UTC, but other times have one");
     }
@@ -228,8 +230,8 @@ class LogTimeReader {
     }
     const LogTime& day = times_[first_against(orders[1])];
     const LogTime& month = times_[first_against(orders[0])];
-    error(day, shown_time(day) + ", with its day first, but '" + month.column + "' in line " + std::to_string(month.line) + " is '" +
-                   month.text.substr(0, 60) + "', with its month first; write all dates in the same way");
+    error(day, shown_time(day) + ", with its day first, but '" + month.column + "' in line " + std::to_string(month.line) + " is " +
+                   quoted_time(month) + ", with its month first; write all dates in the same way");
   }
 
   void ask(std::size_t index, const std::vector<const Order*>& possible) {
