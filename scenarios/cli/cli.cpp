@@ -55,8 +55,9 @@ Exit dispatch(int argc, char** argv, Ranks* ranks) {
   if (arguments->quiet) start_log(Loudness::errors_only);
   if (arguments->verbose) start_log(Loudness::verbose);
   if (arguments->help) {
-    const std::size_t columns = view_of(*arguments).columns;
-    return print(arguments->command == Command::help ? help_text(columns) : help_text(arguments->command, columns));
+    const std::size_t columns = text_columns();
+    if (arguments->command != Command::help) return print(help_text(arguments->command, columns));
+    return print(arguments->full ? full_help_text(columns) : help_text(columns));
   }
   for (const Error& warning : arguments->warnings) log_warning(warning.what);
   arguments->ranks = ranks;

@@ -45,6 +45,8 @@ analysis::View view_of(const Arguments& arguments) {
           .color = wants_color() ? analysis::Color::on : analysis::Color::off};
 }
 
+std::size_t text_columns() { return columns_of_output(usual_columns); }
+
 Exit check_sections(const std::vector<std::string>& asked, const std::vector<std::string>& known) {
   Exit exit = Exit::fine;
   for (const std::string& one : asked) {

@@ -1,6 +1,7 @@
 // Prints answers for people: selects the tables, the width and the colours.
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,7 @@
 namespace nines::scenarios {
 
 analysis::View view_of(const Arguments& arguments);
+std::size_t text_columns();  // The width of output that has no tables, such as help. It does not depend on --full.
 
 // Prints the answer, and the tables that --full or --section ask for. Unknown sections are reported on standard error.
 Exit print(const analysis::Book& book, const Arguments& arguments);

@@ -223,8 +223,10 @@ Exit list(const Arguments& arguments) {
   for (const auto& library : catalogs.clients) rows.push_back({"clients", library->name, library->title});
   put_starters_first(rows);
 
-  if (arguments.operands.empty() && arguments.format.value_or(Format::table) == Format::table)
-    return print(list_overview(rows, view_of(arguments).columns));
+  if (arguments.operands.empty() && arguments.format.value_or(Format::table) == Format::table) {
+    const std::size_t columns = text_columns();
+    return print(arguments.full ? list_overview(rows, columns) : starter_list(rows, columns));
+  }
   if (!arguments.operands.empty()) {
     const std::vector<std::string> kinds{"scenarios", "sweeps", "profiles", "faults", "distances", "disks", "prices", "clients"};
     const std::string& wanted = arguments.operands.front();
@@ -255,13 +257,14 @@ Exit version(const Arguments& arguments) {
 }
 
 Exit help(const Arguments& arguments) {
-  if (arguments.operands.empty()) return print(help_text(view_of(arguments).columns));
+  const std::size_t columns = text_columns();
+  if (arguments.operands.empty()) return print(arguments.full ? full_help_text(columns) : help_text(columns));
   const std::string& name = arguments.operands.front();
   if (name == "terms") return print(terms_text());
   const bool is_command = std::any_of(commands().begin(), commands().end(), [&](const CommandText& text) { return name == text.name; });
   if (const auto term = term_text(name); term && !is_command) return print(*term);
   const auto command = command_called(name);
-  return command ? print(help_text(*command, view_of(arguments).columns)) : Exit::usage;
+  return command ? print(help_text(*command, columns)) : Exit::usage;
 }
 
 }  // namespace nines::scenarios

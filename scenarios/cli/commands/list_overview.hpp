@@ -1,4 +1,4 @@
-// What `nines list` shows first: a few scenarios to start from, and only the names of everything else.
+// The output of `nines list` without a kind.
 #pragma once
 
 #include <string>
@@ -9,6 +9,7 @@ namespace nines::scenarios {
 using ListRows = std::vector<std::vector<std::string>>;  // The kind, the name and a description.
 
 void put_starters_first(ListRows& rows);
-std::string list_overview(const ListRows& rows, std::size_t columns);
+std::string starter_list(const ListRows& rows, std::size_t columns);   // A few scenarios to start from.
+std::string list_overview(const ListRows& rows, std::size_t columns);  // For --full: these, and the names of everything else.
 
 }  // namespace nines::scenarios

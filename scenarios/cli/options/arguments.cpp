@@ -123,6 +123,7 @@ Result<Arguments> read_arguments(int argc, const char* const* argv) {
     if (one.string_key == "operand" || one.string_key.empty()) words.insert(words.end(), one.value.begin(), one.value.end());
     if (one.string_key == "version") words.insert(words.begin(), "version");
     if (one.string_key == "help") arguments.help = true;
+    if (one.string_key == "full") arguments.full = true;  // 'nines --help --full' returns before the options are read.
   }
   if (words.empty() && arguments.help) return arguments;
   auto command = command_named(words.empty() ? "" : words.front());

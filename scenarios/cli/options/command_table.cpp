@@ -4,6 +4,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "analysis/report/words.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/text/suggest.hpp"
@@ -12,70 +13,74 @@ namespace nines::scenarios {
 namespace {
 
 constexpr CommandText command_rows[] = {
-    {Command::run, "run", "run FILE|NAME... [options]",
-     "simulate scenarios or folders: how available each is, what it carries and costs; repeats a result's .h5 file",
+    {Command::run, "run", "run FILE|NAME... [options]", "estimate the availability, throughput and cost of a scenario",
+     "Give several scenarios or a folder to evaluate them as a batch. Give an .h5 result to repeat the run that wrote it.",
      "nines run camunda-three-zones --load 200/s --set replicas=5 -o answer.h5; nines run clusters/ etcd-five-nodes -o junit.xml -o all.h5", run_scenario},
-    {Command::incident, "incident", "incident FILE|NAME [options]",
-     "show second by second what happens under load when a zone, a region or a broker fails",
+    {Command::incident, "incident", "incident FILE|NAME [options]", "simulate one failure under load, second by second",
+     "It shows what clients experience when a broker, a zone or a region fails, and how the cluster recovers.",
      "nines incident camunda-three-zones --fault zone-outage --for 10min; nines incident etcd-three-zones --set regions=3 --fault region-outage; "
      "nines incident camunda-three-zones --length 15min --rate 200/s -o zone-dies.h5",
      incident},
-    {Command::replay, "replay", "replay FILE [options]",
-     "show what happened in an outage of a result file, event by event; also as a film for the browser",
-     "nines run camunda-three-zones -o answer.h5; nines replay answer.h5 --outage 17 -o outage.html", replay, true},
-    {Command::explain, "explain", "explain FILE|NAME [options]",
-     "show what causes the downtime, which single failures stop the cluster, and what would help; also as a picture",
-     "nines explain camunda-three-zones", explain},
-    {Command::cost, "cost", "cost FILE|NAME [options]", "print the bill of a month, item by item, with the source of every price",
+    {Command::replay, "replay", "replay FILE [options]", "show one outage of a saved result, event by event",
+     "It can also write the outage as an animation for the browser.",
+     "nines run camunda-three-zones -o answer.h5; nines replay answer.h5 --outage 17 -o outage.html", replay},
+    {Command::explain, "explain", "explain FILE|NAME [options]", "show what causes the downtime and how to reduce it",
+     "It also lists the single points of failure, and can draw the cluster as a diagram.", "nines explain camunda-three-zones", explain},
+    {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario", "It names the source of every price.",
      "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
-    {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]",
-     "compare the availability, throughput and price of scenarios; with --policy or --gate, fail if the second is worse",
+    {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]", "compare designs, or check a change in CI",
+     "It compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, it fails if the second scenario is "
+     "worse than the first.",
      "nines compare clusters/ --base origin/main --policy safety --enforce; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
-    {Command::sweep, "sweep", "sweep FILE|NAME [options]",
-     "try several values, from --vary or a scenario's 'sweep:', and show which designs are worth their price",
+    {Command::sweep, "sweep", "sweep FILE|NAME [options]", "evaluate many variants of a scenario",
+     "It tries the values that you give with --vary or under 'sweep:' in the scenario, and shows which designs are worth their cost.",
      "nines sweep etcd-three-zones --vary members=3,5; nines sweep etcd-three-zones --vary regions=1,3; nines sweep etcd-three-zones --rtt 80ms "
      "--vary election-timeout=500ms,1s,2s; nines sweep camunda-three-zones --vary zones=1,2,3 --vary replicas=1,3; nines sweep sweep-camunda-sizes "
      "--method adaptive -o sizes.h5",
      sweep},
-    {Command::advise, "advise", "advise [FILE|NAME] [options]",
-     "find the cheapest installation that meets your requirements, and why; FILE: requirements, or a scenario to improve",
+    {Command::advise, "advise", "advise [FILE|NAME] [options]", "recommend the cheapest design that meets your requirements",
+     "It also explains the choice. Give the requirements as options or in FILE. To improve an existing design, give its scenario.",
      "nines advise --region frankfurt --load 20,000/day --tasks 10 --budget 2500EUR", advise},
-    {Command::report, "report", "report FILE|NAME... [options]",
-     "write a page for a browser that shows an answer to people who do not use nines; FILE is a scenario or a result",
-     "nines report camunda-three-zones -o answer.html", report},
-    {Command::serve, "serve", "serve [FILE|NAME] [options]", "change a design in a browser and watch the answer; prints the address of the page",
-     "nines serve; nines serve mine.yaml --port 8080", serve_page},
-    {Command::merge, "merge", "merge FILE... [options]",
-     "combine the shards of a sweep or a batch; FILE is the name of the result, or a journal's folder",
-     "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge, true},
-    {Command::submit, "submit", "submit FILE|NAME... -o RESULT [options]",
-     "print a Slurm script or a Kubernetes manifest that runs a sweep or a batch in parts",
-     "nines submit big.yaml -o big.h5 --engine slurm --shards 100 >big.sh && sh big.sh", submit, true},
-    {Command::fuzz, "fuzz", "fuzz [options]", "search for bugs in the Raft core with random clusters and faults; every event is checked",
-     "nines fuzz --seconds 600 --jobs 8", fuzz, true},
-    {Command::validate, "validate", "validate FILE|FOLDER|NAME... [options]",
-     "check any file that nines reads and say what it is; with --explain, print every value of a scenario and its source",
+    {Command::report, "report", "report FILE|NAME... [options]", "write an HTML report that you can share",
+     "FILE is a scenario or a saved result. Readers need only a browser.", "nines report camunda-three-zones -o answer.html", report},
+    {Command::serve, "serve", "serve [FILE|NAME] [options]", "edit a design in the browser and see the results change",
+     "It starts a web server and prints the address of the page.", "nines serve; nines serve mine.yaml --port 8080", serve_page},
+    {Command::merge, "merge", "merge FILE... [options]", "combine the shards of a sweep or a batch",
+     "FILE is the name of the result file, or the folder of a journal.",
+     "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge},
+    {Command::submit, "submit", "submit FILE|NAME... -o RESULT [options]", "prepare a sweep or a batch for Slurm or Kubernetes",
+     "It prints a Slurm script or a Kubernetes manifest that runs the work in shards.",
+     "nines submit big.yaml -o big.h5 --engine slurm --shards 100 >big.sh && sh big.sh", submit},
+    {Command::fuzz, "fuzz", "fuzz [options]", "search for bugs in the simulator's Raft implementation",
+     "It runs random clusters with random failures, and checks every event.", "nines fuzz --seconds 600 --jobs 8", fuzz},
+    {Command::validate, "validate", "validate FILE|FOLDER|NAME... [options]", "check a scenario or another input file for errors",
+     "It also says what kind of file it found. With --explain, it prints every value of a scenario with its source.",
      "nines validate my-cluster.yaml --explain", validate},
-    {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices|clients] [options]",
-     "list scenarios to start from; with a kind, all built-in scenarios or catalogues of that kind", "nines list profiles", list},
-    {Command::init, "init", "init [FILE] [options]",
-     "write a scenario: sized for a region and a load, or an example; NAME -o FILE copies a built-in scenario or catalogue",
+    {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices|clients] [options]", "list the built-in scenarios",
+     "By default, it shows a few scenarios to start from. Name a kind, such as scenarios or profiles, to see all of its entries.",
+     "nines list profiles", list},
+    {Command::init, "init", "init [FILE] [options]", "create a scenario file",
+     "With a region and a load, it sizes the cluster for you. Otherwise it writes an example. To copy a built-in scenario or catalogue, run "
+     "'nines init NAME -o FILE'.",
      "nines init mine.yaml --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000", init},
-    {Command::fit, "fit", "fit FILE [options]",
-     "compute failure rates and durations from a log of incidents (CSV, JSON, Prometheus), as YAML for a scenario",
+    {Command::fit, "fit", "fit FILE [options]", "estimate failure rates and durations from an incident log",
+     "The log can be CSV, JSON or the result of a Prometheus query. The output is YAML that you can append to a scenario.",
      "nines fit incidents.csv --elements 40 --window 2years >> my-cluster.yaml", fit},
-    {Command::import, "import", "import FILE|helm|kubectl [FILE...] [options]",
-     "write a scenario of an existing cluster, from Helm values, manifests, kubectl's lists, Compose and other files",
+    {Command::import, "import", "import FILE|helm|kubectl [FILE...] [options]", "create a scenario from the files of an existing cluster",
+     "It reads Helm values, Kubernetes manifests, the output of kubectl, Compose files and other configuration files.",
      "nines import values.yaml --zones 3 -o mine.yaml; nines import rendered.yaml eksctl.yaml -o mine.yaml; nines import nodes.json pods.json -o "
      "mine.yaml",
      import_deployment},
-    {Command::schema, "schema", "schema [options]", "print the format of scenario files: every key, its values and its default",
-     "nines schema -o nines.schema.json; nines schema --format markdown -o format.md", schema, true},
-    {Command::completion, "completion", "completion bash|zsh|fish", "print a script that completes commands, options and names in a shell",
-     "source <(nines completion bash)", completion, true},
-    {Command::manual, "manual", "manual [COMMAND]", "print the manual page of nines or of a command", "nines manual run | man -l -", manual, true},
-    {Command::version, "version", "version [options]", "print the version", "nines version", version, true},
-    {Command::help, "help", "help [COMMAND|terms]", "explain a command, or the terms that nines uses", "nines help run", help, true}};
+    {Command::schema, "schema", "schema [options]", "print the format of scenario files",
+     "It describes every key, with its allowed values and its default.",
+     "nines schema -o nines.schema.json; nines schema --format markdown -o format.md", schema},
+    {Command::completion, "completion", "completion bash|zsh|fish", "print a shell completion script",
+     "The script completes commands, options and built-in names.", "source <(nines completion bash)", completion},
+    {Command::manual, "manual", "manual [COMMAND]", "print a man page", "Name a command to get its page. Otherwise you get the page of nines itself.",
+     "nines manual run | man -l -", manual},
+    {Command::version, "version", "version [options]", "print the version", "", "nines version", version},
+    {Command::help, "help", "help [COMMAND|terms] [options]", "explain a command or a term", "'nines help terms' explains all terms that nines uses.",
+     "nines help run", help}};
 
 }  // namespace
 
@@ -83,6 +88,10 @@ std::span<const CommandText> commands() { return command_rows; }
 
 const CommandText& text_of(Command command) {
   return *std::find_if(std::begin(command_rows), std::end(command_rows), [&](const CommandText& text) { return text.command == command; });
+}
+
+std::string description_of(const CommandText& text) {
+  return analysis::capitalized(text.summary) + (text.details[0] == '\0' ? "." : ". ") + text.details;
 }
 
 Result<Command> command_named(const std::string& name) {

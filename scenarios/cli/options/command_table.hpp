@@ -14,14 +14,17 @@ struct CommandText {
   Command command;
   const char* name;
   const char* synopsis;  // "run FILE|NAME [options]". operands_of() reads the operands from it.
-  const char* summary;
+  const char* summary;   // One line that begins with a verb in lower case, and has no full stop.
+  const char* details;   // Whole sentences that follow the summary in the command's own help. May be empty.
   const char* example;
   Exit (*start)(const Arguments& arguments);
-  bool brief = false;  // 'nines help' only names the command.
 };
 std::span<const CommandText> commands();
 const CommandText& text_of(Command command);
 Result<Command> command_named(const std::string& name);  // The error suggests a similar name.
+
+std::string description_of(const CommandText& text);  // The summary as a sentence, followed by the details.
+std::string full_help_text(std::size_t columns);      // For 'nines help --full'.
 
 constexpr std::size_t any_number = ~std::size_t{0};
 

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -7,6 +8,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/options/command_table.hpp"
+#include "scenarios/cli/options/manual.hpp"
 #include "scenarios/cli/options/option_table.hpp"
 #include "scenarios/cli/options/words.hpp"
 
@@ -35,7 +37,7 @@ constexpr OptionHeading option_headings[] = {{0, "Options"},
                                              {Option::in_designs, "Designs to consider"},
                                              {Option::in_scenario, "Changes to the scenario"},
                                              {Option::in_method, "Method and effort"},
-                                             {Option::in_logs, "Logs of a real cluster"},
+                                             {Option::in_logs, "Logs from a real cluster"},
                                              {Option::in_output, "Output"},
                                              {Option::in_general, "General"}};
 
@@ -52,7 +54,7 @@ std::string options_text(Command command, std::size_t columns) {
     std::string entries;
     for (const Option& option : options())
       if ((option.commands & bit(command)) != 0 && heading_trait(option) == heading.trait)
-        entries += help_entry(spelled(option), option.help, indent, columns);
+        entries += help_entry(spelled(option), std::string(option.help) + '.', indent, columns);
     if (!entries.empty()) out += std::string("\n") + heading.title + ":\n" + entries;
   }
   return out;
@@ -77,46 +79,65 @@ std::string examples_text(const std::string& examples, std::size_t columns) {
   return out;
 }
 
+// The commands that most people need, in the order in which they need them.
+constexpr std::array common_commands{Command::advise,   Command::import,  Command::run,  Command::explain,
+                                     Command::incident, Command::compare, Command::serve};
+
+std::string command_entry(const CommandText& text, std::size_t columns) {
+  return help_entry(text.name, analysis::capitalized(text.summary), 14, columns);
+}
+
+// The help of nines itself. `others` describes the remaining commands, and `end` follows the example.
+std::string program_help(const std::string& others, const std::string& end, std::size_t columns) {
+  std::string out = analysis::wrapped("Estimate the availability, throughput and cost of a replicated cluster.", "", columns);
+  out += "\nusage: nines COMMAND [options]\n\nCommon commands:\n";
+  for (const Command command : common_commands) out += command_entry(text_of(command), columns);
+  return out + "\nOther commands:\n" + others + "\nExample:\n  nines run camunda-three-zones\n\n" + end;
+}
+
+bool is_common(const CommandText& text) { return std::ranges::count(common_commands, text.command) > 0; }
+
 }  // namespace
 
 std::string first_steps() {
-  return "nines answers: how available is a Raft cluster, what does it carry, and what does it cost?\n"
+  return "Estimate the availability, throughput and cost of a replicated cluster.\n"
          "\n"
-         "  nines advise --region eu-central-1 --load 200/s            which cluster is enough, and why?\n"
-         "  nines init mine.yaml --region eu-central-1 --load 200/s    write a scenario that fits your load\n"
-         "  nines run mine.yaml                                        how available, how fast, how expensive?\n"
-         "  nines explain mine.yaml                                    what causes the downtime, and what helps?\n"
-         "  nines incident mine.yaml                                   what happens when a zone fails?\n"
-         "  nines compare mine.yaml other.yaml                         which of the two is better?\n"
-         "  nines serve                                                change a design in a browser\n"
-         "  nines help                                                 all commands; 'nines help terms': all terms\n"
+         "  nines advise --region eu-central-1 --load 200/s            Which cluster do I need?\n"
+         "  nines init mine.yaml --region eu-central-1 --load 200/s    Create a scenario for my load.\n"
+         "  nines run mine.yaml                                        How available, fast and expensive is it?\n"
+         "  nines explain mine.yaml                                    What causes the downtime, and what helps?\n"
+         "  nines incident mine.yaml                                   What happens when a zone fails?\n"
+         "  nines compare mine.yaml other.yaml                         Which of the two is better?\n"
+         "  nines serve                                                Edit a design in the browser.\n"
+         "  nines help                                                 List the commands.\n"
          "\n"
-         "Without a file, on a scenario of 'nines list':\n"
+         "You can also use a built-in scenario from 'nines list' instead of a file:\n"
          "\n"
-         "  nines sweep etcd-three-zones --vary members=3,5            three members or five?\n"
-         "  nines sweep etcd-three-zones --vary regions=1,3            what does surviving a region cost?\n"
-         "  nines incident camunda-three-zones --fault zone-outage     what does a lost zone do?\n"
+         "  nines sweep etcd-three-zones --vary members=3,5            Do I need three members or five?\n"
+         "  nines sweep etcd-three-zones --vary regions=1,3            What does it cost to survive a lost region?\n"
+         "  nines incident camunda-three-zones --fault zone-outage     What happens when a zone fails?\n"
          "  nines sweep etcd-three-zones --rtt 80ms --vary election-timeout=500ms,1s,2s\n"
-         "                                                             which timeout for 80 ms between sites?\n";
+         "                                                             Which timeout suits 80 ms between sites?\n";
 }
 
 std::string help_text(std::size_t columns) {
-  const auto paragraph = [&](std::string_view text) { return analysis::wrapped(text, "", columns); };
-  std::string out =
-      paragraph("nines: how available is a Raft-replicated cluster, why not more, and at what price?") + "\nusage: nines COMMAND [options]\n\n";
-  std::string aside;
-  for (const CommandText& text : commands()) {
-    if (text.brief)
-      aside += std::string(aside.empty() ? "" : ", ") + text.name;
-    else
-      out += help_entry(text.name, text.summary, 12, columns);
-  }
-  out += analysis::wrapped("and " + aside, "  ", columns) + '\n';
-  out += paragraph("'nines COMMAND --help' lists the options of a command, 'nines help terms' explains the terms.");
-  out += paragraph(
-      "Exit codes: 0 fine, 1 internal error, 2 usage, 3 scenario invalid, 4 expectation failed, 5 second scenario is worse, 6 interrupted, "
-      "7 expectation undecided, 8 input or output cannot be read or written.");
-  return out + "example: nines run camunda-three-zones\n";
+  std::string names;
+  for (const CommandText& text : commands())
+    if (!is_common(text)) names += std::string(names.empty() ? "" : ", ") + text.name;
+  const std::size_t indent = 24;
+  return program_help(analysis::wrapped(names, "  ", columns),
+                      "More help:\n" + help_entry("nines COMMAND --help", "Show the options of a command", indent, columns) +
+                          help_entry("nines help --full", "Describe all commands and the exit codes", indent, columns) +
+                          help_entry("nines help terms", "Explain the terms that nines uses", indent, columns),
+                      columns);
+}
+
+std::string full_help_text(std::size_t columns) {
+  std::string others, codes = "Exit codes:\n";
+  for (const CommandText& text : commands())
+    if (!is_common(text)) others += command_entry(text, columns);
+  for (const auto& [code, meaning] : exit_meanings()) codes += help_entry(std::to_string(code), meaning, 5, columns);
+  return program_help(others, codes, columns);
 }
 
 std::string help_text(Command command, std::size_t columns) {
@@ -125,8 +146,8 @@ std::string help_text(Command command, std::size_t columns) {
   // A list of choices that is wider than the terminal may break after a bar.
   if (const std::size_t start = usage.find('['); start != std::string::npos && usage.substr(start, usage.find(' ', start) - start).size() > columns)
     usage.insert(usage.rfind('|', start + columns - 1) + 1, " ");
-  return analysis::wrapped(usage, "", columns) + analysis::wrapped(text.summary, "", columns) + options_text(command, columns) + "\nExample:\n" +
-         examples_text(text.example, columns);
+  return analysis::wrapped(usage, "", columns) + '\n' + analysis::wrapped(description_of(text), "", columns) + options_text(command, columns) +
+         "\nExample:\n" + examples_text(text.example, columns);
 }
 
 }  // namespace nines::scenarios

@@ -48,23 +48,25 @@ std::string head(const std::string& name, std::string_view summary) {
 
 const char* meaning(Exit exit) {
   switch (exit) {
-    case Exit::fine: return "Fine.";
-    case Exit::internal_error: return "Internal error: a bug of nines, with the command that repeats it. nines fuzz: a bug was found.";
-    case Exit::usage: return "The command line is wrong.";
+    case Exit::fine: return "The command succeeded.";
+    case Exit::internal_error: return "An internal error occurred, or nines fuzz found a bug. The message shows how to reproduce it.";
+    case Exit::usage: return "The command line is invalid.";
     case Exit::scenario_invalid: return "A scenario, or a file that it uses, is invalid.";
-    case Exit::expectation_failed: return "An expectation failed: its whole 95 % interval misses it.";
-    case Exit::comparison_regression: return "nines compare --policy or --gate: the second scenario is worse than the first.";
-    case Exit::interrupted: return "Interrupted. What is known so far is printed.";
-    case Exit::expectation_undecided: return "An expectation is undecided: its 95 % interval contains the bound.";
-    case Exit::input_or_output: return "Input or output cannot be read or written.";
+    case Exit::expectation_failed:
+      return "An expectation failed, which means that its whole 95 % confidence interval misses the limit. With --enforce, a design that cannot work "
+             "or is not supported also fails.";
+    case Exit::comparison_regression: return "The second scenario is worse than the first (nines compare with --policy or --gate).";
+    case Exit::interrupted: return "The command was interrupted, and printed the results so far.";
+    case Exit::expectation_undecided:
+      return "The outcome is undecided, for example because the 95 % confidence interval of an expectation contains its limit.";
+    case Exit::input_or_output: return "The input cannot be read, or the output cannot be written.";
   }
   return nullptr;
 }
 
 std::string exit_status() {
   std::string out = section("EXIT STATUS");
-  for (int code = 0; code < 64; ++code)
-    if (const char* text = meaning(static_cast<Exit>(code))) out += entry(bold(std::to_string(code)), roff(text));
+  for (const auto& [code, text] : exit_meanings()) out += entry(bold(std::to_string(code)), roff(text));
   return out;
 }
 
@@ -99,23 +101,31 @@ std::string options_section(Command command) {
     if (const std::string_view letter = short_name(option); !letter.empty()) term = bold("-" + std::string(letter)) + ", ";
     term += bold("--" + std::string(long_name(option)));
     if (option.placeholder[0] != '\0') term += ' ' + italic(option.placeholder);
-    out += entry(term, roff(option.help));  // Without a capital letter: the text may begin with a value to type, such as "aws".
+    out += entry(term, roff(sentence(option.help)));
   }
   return out;
 }
 
 }  // namespace
 
+std::vector<std::pair<int, const char*>> exit_meanings() {
+  std::vector<std::pair<int, const char*>> all;
+  for (int code = 0; code < 64; ++code)
+    if (const char* text = meaning(static_cast<Exit>(code))) all.emplace_back(code, text);
+  return all;
+}
+
 std::string manual_page() {
-  std::string out = head("nines", "how available a Raft-replicated cluster is, why not more, and at what price");
+  std::string out = head("nines", "estimate the availability, throughput and cost of a replicated cluster");
   out += section("SYNOPSIS") + bold("nines") + ' ' + italic("COMMAND") + " [" + italic("options") + "]\n";
   out += section("DESCRIPTION");
   out +=
-      "nines simulates a Raft-replicated cluster over thousands of years: machines crash, zones fail, operators make mistakes, and every election "
-      "happens message by message. It also solves what can be solved, and checks each method with the other.\n"
+      "nines simulates a Raft-replicated cluster over thousands of years. Machines crash, zones fail, operators make mistakes, and every election "
+      "runs message by message. Where possible, nines also computes the results analytically, and checks each method against the other.\n"
       ".PP\n"
-      "A scenario describes the cluster, its load, its failures and what you expect. It is a YAML file, or the name of a built-in one. Answers go to "
-      "standard output, progress and messages to standard error. The same scenario and seed give the same bytes with any number of threads.\n";
+      "A scenario describes the cluster, its load, its failures and what you expect. It is a YAML file, or the name of a built-in one. Results go to "
+      "standard output, and progress and messages go to standard error. The same scenario and seed give the same output with any number of "
+      "threads.\n";
   out += section("COMMANDS");
   for (const CommandText& text : commands()) out += entry(bold(text.name), roff(sentence(text.summary)));
   out += exit_status() + files() + environment();
@@ -129,10 +139,10 @@ std::string manual_page(Command command) {
   const Operands operands = operands_of(text);
   std::string out = head(page_of(text), text.summary);
   out += section("SYNOPSIS") + bold("nines") + ' ' + roff(text.synopsis) + '\n';
-  out += section("DESCRIPTION") + roff(sentence(text.summary)) + '\n';
+  out += section("DESCRIPTION") + roff(description_of(text)) + '\n';
   if (operands.scenarios)
-    out += ".PP\n" + italic("FILE") + " is a scenario in YAML, \\- standard input; " + italic("NAME") + " is one of those that " +
-           bold("nines list scenarios") + " lists. If both exist, the file is used.\n";
+    out += ".PP\n" + italic("FILE") + " is a scenario in YAML, or \\- for standard input. " + italic("NAME") + " is a built-in scenario from " +
+           bold("nines list scenarios") + ". If both exist, the file is used.\n";
   out += options_section(command) + exit_status() + files() + environment();
   out += section("EXAMPLES") + ".nf\n" + bold(text.example) + "\n.fi\n";
   return out + see_also(&text);

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "scenarios/cli/options/arguments.hpp"
 
@@ -9,5 +11,7 @@ namespace nines::scenarios {
 
 std::string manual_page();                 // nines.1
 std::string manual_page(Command command);  // nines-run.1
+
+std::vector<std::pair<int, const char*>> exit_meanings();  // Each exit code, with sentences that explain it.
 
 }  // namespace nines::scenarios

@@ -29,8 +29,8 @@ struct Option {
   };
   const char* name;         // The long and the short name: "out,o".
   const char* placeholder;  // The name of the value in help, such as FILE. Empty if the option has no value.
-  const char* help;
-  unsigned commands;  // The commands that have this option: bit() of each.
+  const char* help;         // Sentences without the last full stop. The workbench shows some of them next to its fields.
+  unsigned commands;        // The commands that have this option: bit() of each.
   OptionValue value;
   unsigned traits = 0;
   const char* second_name = nullptr;  // Another long name with the same meaning. The table for printing has a row for it.

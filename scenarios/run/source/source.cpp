@@ -58,7 +58,7 @@ Result<Inputs> read_inputs(const std::string& file_or_name) {
   if (exists) return fail(text.error());
   auto known = library_names();
   for (auto& name : sweep_names()) known.push_back(std::move(name));
-  const char* all = nearest(file_or_name, known).empty() ? ". 'nines list' shows all" : "";
+  const char* all = nearest(file_or_name, known).empty() ? ". 'nines list --full' shows all" : "";
   return fail({}, text.error().front().what + ", and no scenario of that name is built in" + suggest(file_or_name, known) + all);
 }
 

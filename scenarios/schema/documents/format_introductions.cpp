@@ -54,7 +54,7 @@ The [short names](sweep.md) of `--set` are also keys at the top level, such as `
 A point is always a decimal point. Before exactly three digits, as in `20.000/s`, it causes a warning: in loads
 and amounts of money, and in other numbers that end in a zero. To avoid it, write `20000/s` or `1.2340/s`.
 )"},
-    {"catalogs", R"(Catalogues hold the prices, network distances and failure modes that a scenario does not give itself. `nines list` shows
+    {"catalogs", R"(Catalogues hold the prices, network distances and failure modes that a scenario does not give. `nines list --full` shows
 their names, and [their README](../catalog/README.md) the sources. A value that ends in `.yaml` or `.yml` is the path
 of [a catalogue of your own](../catalog/README.md#your-own-catalogues), relative to the scenario.
 )"},

@@ -66,7 +66,7 @@ TEST(Completion, HelpExplainsEveryOptionOfACommandAndNoOther) {
       EXPECT_EQ(matches(help, R"(^  (?:-\w, )?--([a-z-]+))"), in_table(text.command)) << text.name;
       for (const Option& option : options()) {
         if ((option.commands & bit(text.command)) == 0) continue;
-        const std::string entry = in_one_line("--" + std::string(long_name(option)) + ' ' + option.placeholder + ' ' + option.help);
+        const std::string entry = in_one_line("--" + std::string(long_name(option)) + ' ' + option.placeholder + ' ' + option.help + '.');
         EXPECT_NE(flowing.find(entry), std::string::npos) << text.name << ": " << entry;
       }
       EXPECT_TRUE(flowing.ends_with(in_one_line(std::regex_replace(text.example, std::regex(";"), "")))) << help;
@@ -75,11 +75,19 @@ TEST(Completion, HelpExplainsEveryOptionOfACommandAndNoOther) {
 
 TEST(Completion, HelpFitsTheWidthOfTheTerminal) {
   for (const std::size_t columns : {64u, 80u, 140u}) {
-    std::string all = help_text(columns);
+    std::string all = help_text(columns) + full_help_text(columns);
     for (const CommandText& text : commands()) all += help_text(text.command, columns);
     std::istringstream lines(all);
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), columns) << line;
   }
+}
+
+TEST(Completion, TheShortHelpDescribesTheCommonCommandsAndNamesTheOthers) {
+  const std::string help = help_text(80), others = between(help, "Other commands:", "Example:");
+  const Names described = matches(between(help, "Common commands:", "Other commands:"), R"(^  ([a-z]+)  )");
+  EXPECT_EQ(described, (Names{"advise", "compare", "explain", "import", "incident", "run", "serve"}));
+  const Names named = matches(others, "([a-z]+)");
+  for (const CommandText& text : commands()) EXPECT_NE(named.contains(text.name), described.contains(text.name)) << text.name;
 }
 
 TEST(Completion, HelpNamesEveryKindOfFileThatACommandWrites) {
@@ -127,7 +135,7 @@ TEST(Completion, FishKnowsEveryOptionOfACommandAndNoOther) {
 
 TEST(Completion, EveryCommandIsOffered) {
   const std::string bash = completion_script(Shell::bash, built_in), zsh = completion_script(Shell::zsh, built_in);
-  const std::string fish = completion_script(Shell::fish, built_in), page = manual_page(), help = help_text(80);
+  const std::string fish = completion_script(Shell::fish, built_in), page = manual_page(), help = full_help_text(80);
   const Names in_bash = words_of(between(bash, "words='", "'"));
   for (const CommandText& text : commands()) {
     const std::string name = text.name;
@@ -136,7 +144,7 @@ TEST(Completion, EveryCommandIsOffered) {
     EXPECT_NE(fish.find("-n __fish_use_subcommand -a " + name + " "), std::string::npos) << name;
     EXPECT_NE(page.find("\\fB" + name + "\\fR\n"), std::string::npos) << name;
     EXPECT_NE(page.find(".BR nines\\-" + name + " (1)"), std::string::npos) << name;
-    EXPECT_NE(help.find(text.brief ? name : "\n  " + name + " "), std::string::npos) << name;
+    EXPECT_NE(help.find("\n  " + name + " "), std::string::npos) << name;
   }
   EXPECT_EQ(in_bash.size(), commands().size());
 }
@@ -199,7 +207,7 @@ TEST(Completion, WordsOfFittedFaultsAreThoseOfScenarios) {
 }
 
 TEST(Completion, OperandsAreWhatTheSynopsisSays) {
-  const auto of = [](const char* synopsis) { return operands_of({Command::help, "x", synopsis, "", "", nullptr}); };
+  const auto of = [](const char* synopsis) { return operands_of({Command::help, "x", synopsis, "", "", "", nullptr}); };
   EXPECT_TRUE(of("x FILE|NAME... [options]").scenarios);
   EXPECT_TRUE(of("x FILE|NAME... [options]").files);
   EXPECT_TRUE(of("x FILE.csv --elements N [options]").files);

@@ -12,6 +12,13 @@ expect 0 "run --help" "$NINES" run --help
 cp out long
 expect 0 "help run" "$NINES" help run
 cmp -s long out || fail "run --help and help run differ"
+expect 0 "--help --full" env -u COLUMNS "$NINES" --help --full
+cp out long
+[ "$(wc -L <out)" -le 80 ] || fail "the full help is wider than 80 columns"
+says out "Exit codes:"
+says out "  merge  "
+expect 0 "help --full" env -u COLUMNS "$NINES" help --full
+cmp -s long out || fail "--help --full and help --full differ"
 
 expect 0 "help terms" "$NINES" help terms
 [ "$(wc -L <out)" -le 110 ] || fail "a term needs more than a line"
@@ -32,6 +39,12 @@ one_error
 says mine.yaml "# mine"
 
 expect 0 "list" "$NINES" list
+says out "etcd-three-zones"
+says out "nines list --full"
+! grep -q etcd-five-nodes out || fail "list shows more than the scenarios to start from"
+"$NINES" list --format json >all.json
+"$NINES" list --format json --full | cmp -s - all.json || fail "--full changes the list for programs"
+expect 0 "list --full" "$NINES" list --full
 for name in camunda-three-zones camunda-single-zone camunda-single-node camunda-two-regions etcd-three-zones etcd-five-nodes public-cloud zeebe-8.9 etcd-3.5 raft-paper; do
   says out "$name"
 done

@@ -13,7 +13,7 @@ silent err
 expect 0 "by time" "$NINES" fuzz --seconds 0.3 --profile etcd-3.5
 expect 0 "help" "$NINES" fuzz --help
 says out "  nines fuzz --seconds"
-says out "the same seed gives the same answer"
+says out "The random seed"
 
 for jobs in 1 3; do
   expect 0 "JSON with $jobs threads" "$NINES" fuzz --seeds 100 --seed 7 --jobs $jobs --format json
