@@ -46,6 +46,17 @@ TEST(Rows, ComeBackAsTheyWere) {
   for (std::uint64_t point = 0; point < 7; ++point) EXPECT_EQ(rows[point], row_of(point));
 }
 
+TEST(Rows, AnAlarmKeepsItsFactAndItsSummary) {
+  Row row = row_of(1);
+  row.alarms.front().set_words("St. Gallen is unstable." + as_detail(" The pool 'a' is slow.") + as_hint(" Wait."));
+  RowWriter writer;
+  writer.add(row);
+  bool good = false;
+  const Wording parts = all_of(writer.take(), good).at(0).alarms.at(0).parts();
+  EXPECT_EQ(parts.fact, "St. Gallen is unstable. The pool 'a' is slow.");
+  EXPECT_EQ(parts.summary, "St. Gallen is unstable.");
+}
+
 TEST(Rows, ATextIsWrittenOnce) {
   const std::string bytes = bytes_of(50);
   EXPECT_EQ(bytes.find("a method"), bytes.rfind("a method"));
