@@ -143,7 +143,7 @@ function compare_view() {
       board_figure(answer.board),
       film_offer(entrants(), title_of),
       ...side_by_side(answer.table),
-      el('div', {class: 'remarks'}, alarms(answer.alarms.map(without_options))),
+      el('div', {class: 'remarks'}, alarms(answer.alarms)),
       el('div', {class: 'advice'}, paper_part('The decision paper', page)),
     );
   }
