@@ -42,7 +42,7 @@ struct LoadedSweep {
 struct Refusal {
   Exit exit = Exit::scenario_invalid;
   std::string text;
-  Errors errors{};  // The same as values. Only load() sets them.
+  Errors errors{};                   // The same as values. Only load() sets them.
   std::optional<Inputs> outlined{};  // See outlined_inputs().
 };
 

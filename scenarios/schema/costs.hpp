@@ -89,7 +89,7 @@ struct Costs {
   std::optional<StaffCosts> staff;
   TrafficRates traffic;
   Interconnect interconnect{};
-  std::vector<OwnDiskPrice> disks{};  // They replace those of the price catalogue.
+  std::vector<OwnDiskPrice> disks{};              // They replace those of the price catalogue.
   std::vector<OwnServicePrice> service_prices{};  // They replace those of the price catalogue.
 };
 

@@ -16,8 +16,8 @@ namespace nines::analysis {
 bool suits_episodes(const world::Options& options, std::uint64_t replications);
 
 struct SampledReplication {
-  world::Record record;  // The same as world::simulate() returns.
-  EpisodeSums sums{};    // Empty if there are no episodes.
+  world::Record record;                    // The same as world::simulate() returns.
+  EpisodeSums sums{};                      // Empty if there are no episodes.
   std::vector<ClusterEpisodes> outages{};  // What a Reducer makes of `record`. Empty if there are no episodes.
 };
 

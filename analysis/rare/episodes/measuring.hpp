@@ -21,7 +21,7 @@ class Measuring {
 
   Measured take() { return std::move(measured_); }
   std::span<const ClusterEpisodes> outages() const { return clusters_; }  // All of the record.
-  Instant last_end() const { return last_end_; }  // Of the outages that were measured.
+  Instant last_end() const { return last_end_; }                          // Of the outages that were measured.
 
  private:
   bool takes(Instant start, Instant end);

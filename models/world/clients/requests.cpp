@@ -384,7 +384,7 @@ class Ways {
   std::vector<CutLink> cut_links_;  // By start, also those that have ended.
   std::vector<Silent> silences_;
   std::vector<std::vector<std::size_t>> silences_of_;  // By broker, the latest first.
-  std::vector<std::size_t> recent_;  // The silences that may still have clients.
+  std::vector<std::size_t> recent_;                    // The silences that may still have clients.
   std::vector<Obstacle> obstacles_;
   std::map<std::uint32_t, std::vector<Affected>> unreached_;  // By partition.
   std::vector<Affected> of_partition_;                        // It only keeps its memory between calls.

@@ -37,7 +37,7 @@ struct LoadFailure {
   enum class Kind : unsigned char { unreadable, invalid };
   Kind kind = Kind::invalid;
   Errors errors;
-  std::vector<SourceFile> texts{};  // The files that the errors refer to.
+  std::vector<SourceFile> texts{};         // The files that the errors refer to.
   std::shared_ptr<const Basis> outline{};  // Set if only limits of the model keep a deployment from loading. See Basis::limits.
 };
 
