@@ -22,7 +22,8 @@ TEST(MetricJson, RunsAndSweepsDifferOnlyInHowTheyWriteWholeNumbers) {
   const std::string rest = R"(,"low":2.5,"high":null,"unit":"s","method":"m","band_low":null,"band_high":null,"origin":"simulated","detail":"d"}})";
   EXPECT_EQ(json_of<Json>(Metrics{metric}).dump(), R"({"rto.backup":{"value":3.0)" + rest);
   EXPECT_EQ(json_of<Json>(Metrics{metric}, WholeNumbers::as_integers).dump(), R"({"rto.backup":{"value":3)" + rest);
-  EXPECT_EQ(json_of<Json>(std::vector<Alarm>{{Alarm::Kind::unstable, "orders", "t"}}).dump(), R"([{"kind":"unstable","cluster":"orders","text":"t"}])");
+  EXPECT_EQ(json_of<Json>(std::vector<Alarm>{{Alarm::Kind::unstable, "orders", "t"}}).dump(),
+            R"([{"kind":"unstable","cluster":"orders","text":"t","fact":"t","summary":"t"}])");
 }
 
 }  // namespace metric_json_test

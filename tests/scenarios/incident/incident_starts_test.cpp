@@ -47,11 +47,17 @@ TEST(IncidentStarts, ANewLeaderExportsAtMostFifteenSecondsAgain) {
 
 // hashicorp/consul, issue 9609: the second server stops while the first still receives 4 GiB.
 TEST(IncidentStarts, AFollowerThatReceivesASnapshotLeavesNoQuorum) {
-  const Played history =
-      played("etcd-three-zones", {{"cluster.profile", "consul-1"}, {"cluster.state", "4GiB"}, {"cluster.load.appends", "1000/s"}},
-             {{.at = 10s, .mode = "stop", .on = {"cluster/2"}, .duration = 3min}, {.at = 200s, .mode = "stop", .on = {"cluster/0"}, .duration = 3min}});
-  EXPECT_GT(outage_s(history), 60);
-  EXPECT_THAT(longest_start_words(history).value(), HasSubstr("to receive a snapshot"));
+  const auto under = [](const char* load) {
+    return played("etcd-three-zones", {{"cluster.profile", "consul-1"}, {"cluster.state", "4GiB"}, {"cluster.load.appends", load}},
+                  {{.at = 10s, .mode = "stop", .on = {"cluster/2"}, .duration = 3min}, {.at = 200s, .mode = "stop", .on = {"cluster/0"}, .duration = 3min}});
+  };
+  const Played light = under("80/s");
+  EXPECT_GT(outage_s(light), 60);
+  EXPECT_THAT(longest_start_words(light).value(), HasSubstr("to receive a snapshot"));
+  // Under the higher load, the log behind the snapshot is gone before the snapshot has arrived.
+  const Played heavy = under("1000/s");
+  EXPECT_GT(outage_s(heavy), 60);
+  EXPECT_THAT(longest_start_words(heavy).value(), HasSubstr("the leader deletes its log"));
 }
 
 }  // namespace nines::scenarios::incident_starts_test
