@@ -77,7 +77,9 @@ std::shared_ptr<const Simulator> simulator_of(const Question& question, const Wo
   // A single replication repeats one of the scenario's run, with the same episodes, because an invariant may have broken in one of them.
   const auto whole_run = question.replications == 1 ? static_cast<std::uint64_t>(question.scenario->simulation.replications) : question.replications;
   if (!analysis::suits_episodes(question.world, whole_run))
-    log_decision(question, "no episodes of rare faults: they need 100 years, 30 replications of 0.5 to 10 years, and no script or trace");
+    log_decision(
+        question,
+        "rare faults are not sampled separately, because that requires 100 years, 30 replications of 0.5 to 10 years, and no script or trace");
   const auto plan = stoppable_plan(question.world, work);
   plan->omits_twins = !question.also || question.also_weighs_twins;
   return std::make_shared<const Simulator>(plan, question.provenance.seed, whole_run);

@@ -39,7 +39,7 @@ analysis::Metric time_to_fill(const std::string& prefix, const services::Exporte
           .low = time_s,
           .high = time_s,
           .unit = "s",
-          .method = "exact: the room on the fullest disk, at the rate of its log",
+          .method = "exact: the free space on the fullest disk, divided by the growth rate of its log",
           .exact = true};
 }
 
@@ -52,8 +52,8 @@ void raise_disagreements(analysis::Report& report) {
   const std::string about = !faults.empty()                                            ? "the quorum losses after " + analysis::listed(faults)
                             : flagged->quorum.value_or(1) < analysis::SelfCheck::alarm ? "quorum losses"
                                                                                        : "elections";
-  const Wording words = "Simulation and solution disagree on " + about + '.' +
-                        as_detail(" The simulated figures are shown" + as_hint("; do not rely on --method exact here") + ".");
+  const Wording words = "The simulation and the analytical method disagree on " + about + '.' +
+                        as_detail(" The simulated figures are shown" + as_hint(". Do not rely on --method exact here") + ".");
   report.warnings.push_back(words.text);
   raise_alarm(worded_alarm(Alarm::Kind::methods_disagree, flagged->cluster, words), report);
 }
@@ -151,8 +151,8 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   report.subject.scope = known_scope(scenario);
   if (report.subject.keeps_programs_apart)
     report.warnings.emplace_back(
-        "The replicas of a program are assumed to be kept apart. Their pool has two nodes: without a required anti-affinity, a spread constraint "
-        "or a descheduler, a drain leaves them on one.");
+        "The replicas of a service are assumed to run on different nodes. Their pool has only two nodes, so a drain leaves them on one node unless "
+        "you use a required anti-affinity, a spread constraint or a descheduler.");
   note_guesses(scenario.expect, report.metrics, report.expectations, highest_load(report.subject));
   for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);

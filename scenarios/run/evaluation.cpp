@@ -55,25 +55,27 @@ struct ChosenMethod {
 Result<void> has_short_elections(const world::Options& world) {
   const auto is_long = [](const world::Cluster& cluster) { return cluster.profile.election_timeout > 5min; };
   if (world.modes.empty() || std::none_of(world.clusters.begin(), world.clusters.end(), is_long)) return {};
-  return fail({}, "with an election timeout above 5 min, elections outlast the sampled faults: give --method simulate");
+  return fail({}, "an election timeout above 5 min is too long for the analytical method; use --method simulate");
 }
 
 ChosenMethod choose_method(const Question& question, Request::Method requested) {
   using enum Request::Method;
-  if (requested == simulate) return {simulate, "it is the method of this command"};
+  if (requested == simulate) return {simulate, "this command always simulates"};
   Result<void> solvable = analysis::expressible(question.world);
   if (solvable && requested == rare) solvable = suits_rare(question.world);
   if (solvable) solvable = has_short_elections(question.world);
   const auto check_rest = requested == rare ? is_at_rest : is_at_rest_when_sampled;
   if (solvable) solvable = check_rest(question.world, question.provenance.seed);
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
-  if (solvable && analysis::needs_simulated_disks(question.world)) return {simulate, "stops of exports often meet the backlog of earlier ones"};
-  if (solvable && analysis::has_only_bounded_quorum(question.world)) return {simulate, "the solver only bounds most of its quorum losses"};
-  if (solvable) return {exact, "the solver expresses every mechanism of this design"};
+  if (solvable && analysis::needs_simulated_disks(question.world))
+    return {simulate, "exports often stop again before the previous backlog is cleared"};
+  if (solvable && analysis::has_only_bounded_quorum(question.world))
+    return {simulate, "the analytical method gives only bounds for most quorum losses of this design"};
+  if (solvable) return {exact, "the analytical method covers every mechanism of this design"};
   for (const analysis::Omitted& omitted : analysis::reduce(question.world).omitted)
     if (omitted.how == analysis::Omitted::How::needs_simulation) return {simulate, omitted.why};
-  if (!has_short_elections(question.world)) return {simulate, "its elections outlast the sampled faults"};
-  return {simulate, "this cluster is not at rest between its faults"};
+  if (!has_short_elections(question.world)) return {simulate, "elections take too long for the analytical method"};
+  return {simulate, "this cluster does not settle between faults"};
 }
 
 bool empties_in_turn(const failure::Mode& mode) { return mode.rollout && traits(mode.effect).ends_holder; }
@@ -195,7 +197,7 @@ class Evaluation::State {
       const TimedStep step(question, "the diagnosis");
       if (has_causes) return diagnose(question.world, design().solved(), design().causes());
       if (!is_solved()) return diagnose_places(question.world, "The figures are simulated, because " + chosen().why + '.');
-      return diagnose_places(question.world, outcome.is_whole() ? "No failure mode is on." : "Stopped before the causes were found.");
+      return diagnose_places(question.world, outcome.is_whole() ? "No failure mode is enabled." : "The run was stopped before the causes were found.");
     });
   }
 
@@ -237,7 +239,7 @@ class Evaluation::State {
   }
 
   SolvedWorld solved_world() {
-    const TimedStep step(question, "solving quorums and sampling elections");
+    const TimedStep step(question, "computing quorum losses and sampling elections");
     if (chosen().method == Request::Method::rare) return estimate_rare(question, start, outcome);
     if (effort_ == Request::Effort::ranking) return shared->solved(question);
     if (base && base->gaps_of(0) != nullptr && have_same_gaps(base->question.world, question.world))
@@ -307,9 +309,9 @@ class Evaluation::State {
       raise_alarm(worded_alarm(analysis::Alarm::Kind::unsolved, {}, why + as_hint(" Use --method simulate.")), report);
     };
     if (is_solved() && analysis::needs_simulated_disks(question.world))
-      raise_unsolved("Stops of exports often meet the backlog of earlier ones, so this method understates the time with full disks.");
+      raise_unsolved("Exports often stop again before the previous backlog is cleared, so this method understates the time with full disks.");
     if (std::ranges::any_of(question.scenario->faults, empties_in_turn) && std::ranges::none_of(question.world.modes, empties_in_turn))
-      raise_unsolved("Each rolling update empties the pods one after the other, and may lose all data." + as_detail(" This method leaves that out."));
+      raise_unsolved("Each rolling update wipes the pods one after the other, and may lose all data." + as_detail(" This method leaves that out."));
     report_outcome(outcome, report);
     report.subject.asked_level = question.level;
     report.subject.nothing_fails = is_solved() && question.world.modes.empty();

@@ -23,7 +23,7 @@ using analysis::Metric;
 using analysis::Metrics;
 namespace named = analysis::named;
 
-constexpr const char* solved_months = "closed form: solved outages in a Poisson stream, as long as the faults of their causes";
+constexpr const char* solved_months = "analytical: outages arrive as a Poisson process and last as long as the faults that cause them";
 
 // The upper limit for the share of a mode that began no sampled outage: the rule of three, for the instants of loss and for the gaps.
 double unseen_share_of(const analysis::Attribution& why, const analysis::Blame& blame, double unseen_gaps) {
@@ -75,7 +75,7 @@ void add_shares(const std::string& at, const analysis::Attribution& why, const s
     share.method = "the fault that came last, " + analysis::counted(why.drawn, "instants of loss") + " drawn";
     if (blame.trigger <= 0) {
       share.high = unseen_share_of(why, blame, unseen_gaps);
-      share.method = "began no sampled outage: rule of three";
+      share.method = "caused no sampled outage: rule of three";
     }
     share.origin = analysis::Origin::combined;
     out.push_back(std::move(share));

@@ -140,7 +140,8 @@ void add_requests(const world::Options& world, std::size_t cluster, const GapSum
   const std::string name = metric_prefix(world, cluster) + named::requests_succeeded;
   const std::optional<Share> failing = failing_without(world, cluster, solved, out);
   if (!failing)
-    return out.push_back({.name = name, .value = {}, .low = {}, .high = {}, .unit = "1", .method = "not solved: " + unsolved_capability(world)});
+    return out.push_back(
+        {.name = name, .value = {}, .low = {}, .high = {}, .unit = "1", .method = "cannot be computed analytically: " + unsolved_capability(world)});
   const clients::Rules& rules = world.services.clients[cluster].rules;
   const double weight = weight_of_delays(world, cluster), delayed = weight * sum.delayed().value;
   const auto on_ways = [&](double factor) { return analysis::lost_on_ways(world, cluster, failovers_by_mode(world, sum, factor)); };
@@ -152,7 +153,7 @@ void add_requests(const world::Options& world, std::size_t cluster, const GapSum
   const double off = analysis::ways_off * lost + of_failovers + outlasted;
   Share failed = *failing + analysis::Gap{lost - delayed, lost - delayed - off, lost - delayed + off};
   failed.value = std::max(failed.value, failed.low);
-  out.push_back(uptime_metric(name, failed, "as the uptimes; what clients lose on their way is approximated fault by fault"));
+  out.push_back(uptime_metric(name, failed, "computed like the uptimes; failures between client and cluster are approximated for each fault"));
   out.back().origin = analysis::Origin::approximated;
   // A command may wait both for its server and for its partition.
   const double waiting = delayed + delayed_on_ways, margin = analysis::ways_off * waiting + 2 * weight * sum.delayed().error + outlasted;
@@ -249,7 +250,7 @@ void add_capabilities(const world::Options& world, std::optional<std::uint32_t> 
     if (capability.cluster != cluster) continue;
     Metric metric{.name = analysis::name_of(world, capability, "capability.") + ".uptime", .value = {}, .low = {}, .high = {}, .unit = "1", .method = {}};
     if (!solved[c]) {
-      metric.method = "not solved: " + unsolved_capability(world);
+      metric.method = "cannot be computed analytically: " + unsolved_capability(world);
       out.push_back(std::move(metric));
       continue;
     }
@@ -272,19 +273,17 @@ void add_capabilities(const world::Options& world, std::optional<std::uint32_t> 
 std::string assumed_of_repairs(const world::Options& world) {
   const std::vector<analysis::Crew> crews = analysis::crews_of(world.modes, world::site_of(world));
   if (crews.empty() && std::any_of(world.modes.begin(), world.modes.end(), analysis::waits_alone))
-    return "Faults are independent of each other, and gaps add up fault by fault. An outage of the whole cluster that waits for working hours lasts "
-           "longer by the mean wait; the intervals allow for that approximation.";
-  if (crews.empty()) return "Exact under independent repair: faults are independent of each other, and elections are assumed not to overlap.";
+    return "Faults are assumed to be independent, and their failover times are added up. If an outage of the whole cluster waits for working hours, "
+           "the mean wait is added to it. The intervals allow for that approximation.";
+  if (crews.empty()) return "The result is exact if faults and repairs are independent of each other and elections do not overlap.";
   const auto worst = std::max_element(crews.begin(), crews.end(), [](const auto& a, const auto& b) { return a.off < b.off; });
   if (worst->off > 0)
-    return (worst->hours ? std::string("Repairs that wait for people's hours are approximated: what their faults cost may be off by ")
+    return (worst->hours ? std::string("Repairs that wait for working hours are approximated. The downtime from these faults may be off by ")
                          : "Repairs that wait for the crew '" + worst->name +
-                               "' are approximated, because they are not exponential: what their faults cost may be off by ") +
+                               "' are approximated, because their durations are not exponential. The downtime from these faults may be off by ") +
            analysis::significant(100 * worst->off, 2) + (analysis::approximations_of(world).empty() ? " %. nines run simulates them." : " %.") +
-           " Gaps beside the quorum add up fault by fault.";
-  return "Exact under independent faults: they come independently of each other, repairs wait for nothing but their crew, and gaps beside the quorum "
-         "add up "
-         "fault by fault.";
+           " The failover times of all faults are added up.";
+  return "The result is exact if faults are independent of each other, repairs wait only for their crew, and failovers do not overlap.";
 }
 
 }  // namespace

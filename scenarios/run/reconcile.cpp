@@ -43,8 +43,8 @@ bool is_more_precise(const analysis::Metric& simulated, const analysis::Metric& 
 }
 
 void report_disagreement(const analysis::Metric& simulated, const analysis::Metric& solved, analysis::Report& report) {
-  const Wording words = fmt::format("Simulation and solution disagree on {}: {} simulated, {} solved.", solved.name, analysis::cells(simulated).value,
-                                    analysis::cells(solved).value) +
+  const Wording words = fmt::format("The simulation and the analytical method disagree on {}: {} simulated, {} computed.", solved.name,
+                                    analysis::cells(simulated).value, analysis::cells(solved).value) +
                         as_detail(" The simulated figure is shown.");
   report.warnings.push_back(words.text);
   const std::string prefix = metric_prefix(simulated);

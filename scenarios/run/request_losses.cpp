@@ -85,10 +85,10 @@ SharesByMode solved_request_losses(const Evaluation& evaluation, std::size_t clu
 
 RequestLosses request_losses(const Evaluation& evaluation, std::size_t cluster) {
   if (const auto& simulated = evaluation.report().request_losses; cluster < simulated.size())
-    return {with_slow_brokers(simulated[cluster], evaluation, cluster), "simulated, by the fault that began each time of failures; no interval"};
+    return {with_slow_brokers(simulated[cluster], evaluation, cluster), "simulated, by the fault that started each period of failures; no interval"};
   return {solved_request_losses(evaluation, cluster),
-          "approximated, to about 15 percentage points: what clients lose on their way is calculated fault by fault, and the rest "
-          "is divided as the outages are in which requests fail"};
+          "approximated, to about 15 percentage points: failures between client and cluster are calculated for each fault, and the rest is split in "
+          "proportion to the outages in which requests fail"};
 }
 
 }  // namespace nines::scenarios

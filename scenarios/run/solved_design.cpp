@@ -125,7 +125,7 @@ void SolvedDesign::add_simulated(const std::vector<std::string>& names, std::uin
     const auto is_rough = [&](const analysis::Metric& metric) { return is_named(metric) && is_rough_percentile(metric); };
     if (std::any_of(metrics.begin(), metrics.end(), is_named) && std::none_of(metrics.begin(), metrics.end(), is_rough)) continue;
     if (!history_) {
-      const TimedStep step(question_, "simulating figures without a closed form");
+      const TimedStep step(question_, "simulating the figures that have no formula");
       const Scenario& scenario = *question_.scenario;
       Tally tally(scenario, question_.world, promised_levels(scenario, question_.world, question_.level));
       simulate(replications, [&](std::uint64_t, const world::Record& record) { tally.add(record); });

@@ -91,7 +91,7 @@ analysis::SelfCheck check(const analysis::Model& model, std::size_t cluster, con
   result.cluster = model.clusters[cluster].name;
   const analysis::Recurring solved = analysis::QuorumSolver(model, cluster).some_lost(analysis::laws_of(model));
   const std::string seen = estimate.value ? analysis::significant(*estimate.value, 4) : std::string("nothing");
-  result.quorum_over = seen + " simulated, " + analysis::significant(solved.fraction, 7) + " solved";
+  result.quorum_over = seen + " simulated, " + analysis::significant(solved.fraction, 7) + " computed analytically";
   if (!estimate.value || solved.fraction <= 0 || solved.unexamined > 0.001 * solved.fraction || estimate.relative_error <= 0) return result;
   const double errors = std::log(*estimate.value / solved.fraction) / (estimate.relative_error / 1.96);
   result.quorum = std::erfc(std::abs(errors) / std::sqrt(2.0));
@@ -105,13 +105,12 @@ Result<void> suits_rare(const world::Options& world) {
   if (!model) return fail(model.error());
   if (model->operations && analysis::has_operations(world))
     return fail({},
-                "the search for rare losses cannot follow a restore, a failover or a disruption budget (operations.backup, standby, failover, "
-                "maxUnavailable), nor other procedures (upgrades, nodeReplacement, lastReplica); use --method exact, which solves them");
+                "the search for rare losses cannot model a restore, a failover or a disruption budget (operations.backup, standby, failover, "
+                "maxUnavailable), nor other procedures (upgrades, nodeReplacement, lastReplica); use --method exact, which supports them");
   if (!model->crews.empty())
-    return fail(
-        {},
-        "repairs wait for a crew or for people's hours, and the search for rare losses knows only independent repair; use --method exact, which "
-        "solves it, or say 'repair: itself'");
+    return fail({},
+                "repairs wait for a crew or for working hours, but the search for rare losses supports only independent repairs; use --method exact, "
+                "or set 'repair: itself'");
   return {};
 }
 
@@ -153,7 +152,7 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
   }
   for (const analysis::Omitted& one : analysis::approximations_of(question.world))
     answer.report.warnings.push_back(std::string("The effect of ") + analysis::name_of(one.what) +
-                                     " is calculated, not searched; the intervals allow for that.");
+                                     " is approximated outside the search. The intervals allow for that.");
   set_origins(answer.report.metrics, analysis::Origin::simulated);
   outcome.add(lives.stop(), lives.broken);
   if (has_gaps) answer.keep_gaps(lives);
@@ -162,7 +161,7 @@ SolvedWorld estimate_rare(const Question& question, WallTime start, Outcome& out
   answer.report.provenance.stop_reason =
       "lost quorums known to " + analysis::significant(100 * worst, 2) + " % after " + std::to_string(paths) + " excursions";
   answer.report.warnings.push_back(has_gaps ? "Faults and repairs are independent of each other, and elections are assumed not to overlap."
-                                            : "Quorums only: these figures leave out the downtime of elections.");
+                                            : "These figures count only quorum losses, and exclude the downtime of elections.");
   return answer;
 }
 

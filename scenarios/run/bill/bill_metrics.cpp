@@ -15,7 +15,7 @@ const char* word(Category category) {
     case Category::storage: return "disks";
     case Category::traffic: return "traffic";
     case Category::platform: return "platform";
-    case Category::staff: return "people";
+    case Category::staff: return "staff";
     case Category::licence: return "licence";
     case Category::downtime: return "downtime";
   }
@@ -98,7 +98,7 @@ PriceSources price_sources_of(const cost::Bill& bill) {
     all.worst = std::max(all.worst, source.confidence);
   }
   const auto [first, last] = std::minmax_element(dates.begin(), dates.end());
-  if (!dates.empty()) all.dates = "of " + cost::text(*first) + (*first == *last ? "" : " to " + cost::text(*last));
+  if (!dates.empty()) all.dates = "from " + cost::text(*first) + (*first == *last ? "" : " to " + cost::text(*last));
   return all;
 }
 
@@ -117,7 +117,7 @@ std::string dates_for_readers(const cost::Bill& bill) {
 
 std::string provenance_of(const cost::Bill& bill) {
   const auto dates = dates_of_prices(bill);
-  return dates ? "prices " + *dates : "no price of a catalogue";
+  return dates ? "prices " + *dates : "no catalogue prices used";
 }
 
 std::vector<cost::Source> old_sources(const cost::Bill& bill, const cost::Date& as_of) {
@@ -130,11 +130,12 @@ std::vector<std::string> doubts_about(const Scenario& scenario, const cost::Bill
   std::vector<std::string> doubts;
   const auto stale = [&](const std::string& what, const cost::Date& date) {
     if (cost::is_stale(date, as_of))
-      doubts.push_back(what + " is of " + cost::text(date) + ", " + std::to_string(cost::day_number(as_of) - cost::day_number(date)) +
+      doubts.push_back(what + " dates from " + cost::text(date) + ", " + std::to_string(cost::day_number(as_of) - cost::day_number(date)) +
                        " days before " + cost::text(as_of));
   };
   for (const cost::Source& source : old_sources(bill, as_of)) stale("the price source '" + source.key + "'", source.date);
-  for (const cost::Exchange& exchange : cost::used_exchanges(bill)) stale("the rate from " + exchange.from + " to " + exchange.to, exchange.date);
+  for (const cost::Exchange& exchange : cost::used_exchanges(bill))
+    stale("the exchange rate from " + exchange.from + " to " + exchange.to, exchange.date);
   if (!scenario.prices) return doubts;
   std::set<std::string> types;
   for (const NodePool& pool : scenario.topology.pools) types.insert(pool.type);

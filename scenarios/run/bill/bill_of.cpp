@@ -75,9 +75,9 @@ void add_platform(Draft& draft) {
   const auto count = static_cast<std::int64_t>(draft.regions().size()) + (needs_standby_machines(draft) ? 1 : 0);
   if (runs_on_kubernetes(draft.scenario) && draft.costs.kubernetes_fee) {
     if (cost::find_service(draft.book, "kubernetes", draft.regions().front(), cost::Reach::nearest) != nullptr)
-      draft.buy("operations.platform", Category::platform, "kubernetes", "managed Kubernetes control plane, one a region", whole(count));
+      draft.buy("operations.platform", Category::platform, "kubernetes", "managed Kubernetes control plane, one per region", whole(count));
     else
-      draft.note("The prices '" + draft.book.name + "' have no managed Kubernetes; its control plane is not on the bill.");
+      draft.note("The price catalogue '" + draft.book.name + "' has no managed Kubernetes, so the cost excludes its control plane.");
   }
   for (const ServiceCount& service : draft.costs.services)
     draft.buy("costs.services." + service.name, Category::platform, service.name, service.name, service.count);
@@ -94,7 +94,7 @@ void add_people(Draft& draft) {
   if (!draft.costs.staff) return;
   const StaffCosts& staff = *draft.costs.staff;
   if (!draft.book.staff && (!staff.engineers || !staff.per_year))
-    return draft.error("costs.staff", "the prices '" + draft.book.name + "' have no salaries; give 'engineers' and 'salary'");
+    return draft.error("costs.staff", "the price catalogue '" + draft.book.name + "' has no salaries; give 'engineers' and 'salary'");
   cost::Source given = own_source();
   if (draft.book.staff) given = draft.source(draft.book.staff->source);
   const Operations operations = draft.scenario.operations.value_or(Operations{});
@@ -150,18 +150,18 @@ void add_notes(Draft& draft, std::optional<double> down) {
   add_compression(draft);
   const auto without = [&](const char* what, const char* hint) {
     draft.priced.left_out.emplace_back(what);
-    draft.note(std::string("Not on the bill: ") + what + "; " + hint);
+    draft.note(std::string("Not on the bill: ") + what + ". " + hint);
   };
-  if (!draft.scenario.operations) draft.note("No platform is named: taken for Kubernetes, with a volume for each broker.");
-  if (draft.costs.services.empty()) without("load balancers, gateways and databases", "name them under costs.services.");
+  if (!draft.scenario.operations) draft.note("The scenario names no platform, so the cost assumes Kubernetes with one volume per broker.");
+  if (draft.costs.services.empty()) without("load balancers, gateways and databases", "List them under costs.services.");
   const auto can_export = [](const Cluster& cluster) { return cluster.costs.service.exported > 0 || !cluster.support.storages.empty(); };
   if (!has_secondary_storage(draft) && std::any_of(draft.scenario.clusters.begin(), draft.scenario.clusters.end(), can_export))
-    without("secondary storage", "say it under costs.secondaryStorage.");
-  if (!draft.costs.staff) without("people", "costs.staff: {} counts them by a rule of thumb.");
-  if (!draft.costs.licence) without("licences", "say them under costs.licence.");
+    without("secondary storage", "Describe it under costs.secondaryStorage.");
+  if (!draft.costs.staff) without("staff", "Set 'costs.staff: {}' for a rough estimate.");
+  if (!draft.costs.licence) without("licences", "Add them under costs.licence.");
   if (down && (!draft.scenario.operations || !draft.scenario.operations->downtime_cost_per_h))
-    without("downtime", "say what an hour of it costs under operations.downtimeCost.");
-  if (!has_log(draft)) without("traffic of the log", "there is no load.");
+    without("downtime", "Set its cost per hour in operations.downtimeCost.");
+  if (!has_log(draft)) without("replication traffic", "The scenario has no load.");
 }
 
 Result<Priced> finished(Draft draft, std::optional<double> down) {
@@ -194,7 +194,7 @@ namespace nines::scenarios {
 Result<Priced> bill_of(const Scenario& scenario, std::optional<double> down) {
   if (!scenario.prices)
     return fail(scenario.place_of("catalogs.prices"),
-                "no price catalogue is chosen; say 'catalogs: {prices: aws}' or another of 'nines list prices'");
+                "no price catalogue is chosen; set 'catalogs: {prices: aws}', or choose another one from 'nines list prices'");
   return billing::finished(billing::Draft(scenario), down);
 }
 

@@ -19,7 +19,7 @@ struct Priced {
   std::vector<std::string> missing;   // Items without a price: "r6i.large in eu-south-2". If there are any, the total is a lower bound.
   bool approximate = false;           // Some price is taken from another region.
   std::vector<std::string> borrowed;  // Those notes that are about prices taken from another region.
-  std::vector<std::string> left_out;  // Items that the scenario does not specify: "people", "licences".
+  std::vector<std::string> left_out;  // Items that the scenario does not specify: "staff", "licences".
   // What replication between zones and regions costs a month, in millionths of the bill's currency.
   std::int64_t replication_micros{};
   // What gzip would save of it at the assumed ratio. 0 unless replication is a large part of the bill and the brokers can compress it.

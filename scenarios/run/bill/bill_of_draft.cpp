@@ -25,7 +25,7 @@ void Draft::error(const std::string& path, std::string what) {
 void Draft::no_price(const std::string& path, Category category, const std::string& what, const std::string& word,
                      const std::vector<std::string>& known, const std::string& gap) {
   const bool is_known = std::find(known.begin(), known.end(), word) != known.end();
-  const std::string unknown = "the prices '" + book.name + "' know no " + what + " '" + word + "'";
+  const std::string unknown = "the price catalogue '" + book.name + "' has no " + what + " '" + word + "'";
   if (const std::string near = is_known ? std::string() : meant(word, known); !near.empty())
     return error(path, unknown + "; did you mean '" + near + "'?");
   if (!is_known) {
@@ -47,7 +47,7 @@ void Draft::put(const std::string& path, Item item) {
 
 Quantity Draft::measured(const std::string& path, double value) {
   const auto found = cost::to_millionths(value);
-  if (!found) error(path, "more than can be counted");
+  if (!found) error(path, "this amount is too large to compute a price");
   return {found.value_or(0)};
 }
 
@@ -80,7 +80,7 @@ void Draft::buy_in(const std::string& region, const std::string& path, Category 
   }
   if (row == nullptr) return no_price(path, category, "service", name, cost::service_names(book), name + " in " + region);
   const bool by_hour = row->per == cost::Unit::hour;
-  if (by_hour && count.millionths > INT64_MAX / cost::hours_per_month) return error(path, "more than can be counted");
+  if (by_hour && count.millionths > INT64_MAX / cost::hours_per_month) return error(path, "this amount is too large to compute a price");
   put(path, {.category = category,
              .what = what,
              .quantity = {by_hour ? count.millionths * cost::hours_per_month : count.millionths},

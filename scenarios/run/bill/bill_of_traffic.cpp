@@ -46,7 +46,7 @@ void send_away(Draft& draft, const char* path, const char* what, double bytes_pe
   const cost::TransferPrice* price = cost::find_transfer(draft.book, cost::Scope::cross_region, home, there, cost::Reach::nearest);
   if (price == nullptr) return cost::add(draft.priced.bill, cost::Gap{Category::traffic, fmt::format("traffic {} to {}", home, named)});
   const auto amount = cost::gigabytes_a_month(bytes_per_s * (price->per == cost::Unit::gib ? 1e9 / bytes_per_gib : 1));
-  if (!amount) return draft.error(path, "more than can be counted");
+  if (!amount) return draft.error(path, "this amount is too large to compute a price");
   draft.put(path, {.category = Category::traffic,
                    .what = fmt::format("{}, {} to {}", what, home, named),
                    .quantity = *amount,
@@ -222,7 +222,7 @@ void add_compression(Draft& draft) {
   const std::vector<Cluster>& clusters = draft.scenario.clusters;
   for (const Cluster& cluster : clusters)
     if (cluster.is_ratio_assumed)
-      draft.note(fmt::format("Compression is assumed to divide the replication traffic by {}; set {}.compressionRatio to your own measurement.",
+      draft.note(fmt::format("Compression is assumed to divide the replication traffic by {}. Set {}.compressionRatio to your own measurement.",
                              cluster.compression_ratio, cluster.path));
   const auto could_compress = [](const Cluster& one) { return one.compression == Compression::none && product_of(one).compresses; };
   if (!std::all_of(clusters.begin(), clusters.end(), could_compress) || draft.priced.replication_micros < draft.sum_so_far() / 5) return;

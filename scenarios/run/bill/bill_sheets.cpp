@@ -25,7 +25,7 @@ analysis::Sheet items_of(const cost::Bill& bill, std::int64_t total) {
   const std::string money = bill.currency + "/month";
   analysis::Sheet sheet{.key = "items",
                         .title = "Items",
-                        .method = "quantity x unit price = amount; a unit price / 12 is of a year",
+                        .method = "quantity x unit price = amount; a unit price followed by / 12 is an annual price",
                         .columns = {{"category", "category", ""},
                                     {"what", "what", ""},
                                     {"quantity", "quantity", "unit"},
@@ -83,13 +83,14 @@ analysis::Sheet categories_of(const cost::Bill& bill, std::int64_t total) {
 }
 
 analysis::Sheet sources_of(const cost::Bill& bill) {
-  analysis::Sheet sheet{.key = "sources",
-                        .title = "Sources",
-                        .method = "A: generated from the provider's interface; B: a published tool's recorded output; C: at second hand, or assumed",
-                        .columns = {{"source", "source", ""}, {"confidence", "confidence", ""}, {"date", "as of", ""}, {"title", "where", ""}},
-                        .rows = {},
-                        .shown = 1000,
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "sources",
+      .title = "Sources",
+      .method = "A: generated from the provider's API; B: a published tool's recorded output; C: from a secondary source, or assumed",
+      .columns = {{"source", "source", ""}, {"confidence", "confidence", ""}, {"date", "as of", ""}, {"title", "where", ""}},
+      .rows = {},
+      .shown = 1000,
+      .notes = {}};
   for (const cost::Source& source : cost::used_sources(bill))
     if (source.key != "scenario")
       sheet.rows.push_back({{source.key}, {std::string(1, cost::letter(source.confidence))}, {cost::text(source.date)}, {source.title}});

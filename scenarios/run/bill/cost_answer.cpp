@@ -48,7 +48,7 @@ std::optional<Metric> downtime(const Scenario& scenario, const analysis::Metrics
                 .high = cost(up->low),
                 .unit = money.currency + "/month",
                 .method = price_text(money) + ' ' + money.currency + " an hour x " + std::to_string(cost::hours_per_month) +
-                          " h x downtime; no expense, and not part of cost.month"};
+                          " h x downtime; this is not an expense, so cost.month excludes it"};
   metric.origin = up->origin;
   if (up->band_low && up->band_high) {
     metric.band_low = cost(up->band_high);

@@ -133,7 +133,7 @@ std::string break_even_said(const analysis::BreakEvens& evens, const std::functi
     if (even)
       words += fmt::format("{} {} than {}, the total is lowest with {}", words.empty() ? "if an hour of downtime costs" : "; if", side,
                            analysis::rough_money_said(even->hourly, currency), name_of(even->rival));
-  return words.empty() ? "of the options that fit, none is cheaper or lets notably fewer requests fail" : words;
+  return words.empty() ? "no other suitable option is cheaper or has notably fewer failed requests" : words;
 }
 
 }  // namespace nines::scenarios

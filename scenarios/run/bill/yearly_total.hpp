@@ -15,7 +15,9 @@
 namespace nines::scenarios {
 
 inline constexpr double hours_in_a_year = 365.25 * 24;
-inline Wording unpriced_on_call() { return "The hours on call differ, and the totals lack their price." + as_hint(" To add it, set costs.staff."); }
+inline Wording unpriced_on_call() {
+  return "The on-call hours differ, but the totals exclude the cost of staff." + as_hint(" To add it, set costs.staff.");
+}
 
 // Multiplies the value and all limits by `factor`, which must not be negative, and then adds `added`.
 analysis::Metric rescaled(analysis::Metric metric, double factor, double added = 0);

@@ -39,7 +39,7 @@ void add_via_parts(const ClientChoice& choice, ClientParts& all, ClientParts& fe
   all.of(choice.is_removal_given).push_back("a dead server is removed after " + client_time_said(via.removes_after));
   if (via.closes_connections) all.of(true).emplace_back("connections are closed on removal");
   if (via.fails_over_after == 0ns) return;
-  const std::string failover = "their address leaves a lost region after " + client_time_said(via.fails_over_after);
+  const std::string failover = "their endpoint fails over from a lost region after " + client_time_said(via.fails_over_after);
   for (ClientParts* parts : {&all, &few}) parts->of(choice.is_failover_given).push_back(failover);
 }
 
@@ -66,7 +66,8 @@ void put_client_words(const Product& product, analysis::Subject::Cluster& cluste
   constexpr std::size_t one_line = 64;
   const ClientChoice& choice = product.client;
   if (choice.library && product.keep_alive)
-    cluster.clients = cluster.short_clients = "leave a silent server within " + client_time_said(product.keep_alive->most) + " (client.keepAlive)";
+    cluster.clients = cluster.short_clients =
+        "leave an unresponsive server within " + client_time_said(product.keep_alive->most) + " (client.keepAlive)";
   if (!product.has_timers_of_library()) return;
   const ClientLibrary& library = *choice.library;
   ClientParts all, few;

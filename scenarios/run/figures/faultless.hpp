@@ -8,8 +8,8 @@
 
 namespace nines::scenarios {
 
-inline constexpr const char* faultless_method = "no failure mode is on";
-inline constexpr const char* faultless_warning = "No failure mode is on: nothing fails here, and no availability follows from that.";
+inline constexpr const char* faultless_method = "no failure mode is enabled";
+inline constexpr const char* faultless_warning = "No failure mode is enabled, so nothing fails and the result says nothing about availability.";
 
 // No failure mode, script or trace stops a broker, and no timer fires without a fault.
 bool is_faultless(const world::Options& world, std::uint64_t seed);

@@ -41,7 +41,7 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
   time.detail = words_of(worst.cause).name;
   if (worst.omits_dials) {
     time.detail = analysis::cause_with_late_dials;
-    time.method = "lower bound, without the clients that dial a lost server again and again: " + of.method;
+    time.method = "lower bound, without the clients that keep reconnecting to a lost server: " + of.method;
   }
   if (worst.may_last_longer()) {
     time.high.reset();
@@ -60,7 +60,7 @@ const char* why_all_is_lost(LossKind kind, const world::Options& world, std::siz
 }
 
 analysis::Metric lost_data(std::string name, double most_s, world::DataLost loss, const char* why_all) {
-  if (std::isfinite(most_s)) return calculated_figure(std::move(name), {most_s, most_s, most_s}, "s", "the most that is lost at any place");
+  if (std::isfinite(most_s)) return calculated_figure(std::move(name), {most_s, most_s, most_s}, "s", "the largest loss at any place");
   analysis::Metric all = all_data_lost(name);
   all.detail = loss != world::DataLost::all ? "possibly" : why_all;
   return all;
@@ -109,7 +109,7 @@ void add_loss(const std::string& family, const std::vector<LossCase>& cases, con
         worst.impact->failed_s() > 0 ? 2 * one.impact->failed_s() >= worst.impact->failed_s() : 2 * one.impact->time.value >= worst.impact->time.value;
     if (loses_most.lost_s > 0 ? one.lost_s >= loses_most.lost_s : is_as_bad) per_year += one.per_year;
   }
-  out.push_back(calculated_figure(family + "per_year", {per_year, per_year, per_year}, "1/year", "the rates of the faults that are about as bad"));
+  out.push_back(calculated_figure(family + "per_year", {per_year, per_year, per_year}, "1/year", "the rates of the faults with a similar impact"));
 }
 
 // A kind of loss that cannot hit the writer of an external database has no such figure.
@@ -120,8 +120,8 @@ void add_database_loss(const std::string& family, const world::Options& world, s
       longest = *loss;
   if (longest.time <= 0ns) return;
   const double down_s = seconds(longest.time);
-  out.push_back(
-      calculated_figure(family + "database", {down_s, down_s, down_s}, "s", "the failover of the writer, or the mean fault if that is shorter"));
+  out.push_back(calculated_figure(family + "database", {down_s, down_s, down_s}, "s",
+                                  "the failover time of the writer, or the mean duration of the fault if that is shorter"));
   out.back().detail = longest.how();
 }
 

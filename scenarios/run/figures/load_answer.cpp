@@ -57,12 +57,12 @@ std::string place(const workload::Limit& limit, const workload::Deployment& depl
 // For example "CPU of brokers-0 binds, then partition thread at 319; bottleneck law".
 std::string binding(const workload::Capacity& capacity, const workload::Deployment& deployment) {
   const std::string where = place(capacity.binding, deployment);
-  std::string words = workload::name(capacity.binding.resource) + (where.empty() ? "" : " of " + where) + " binds";
+  std::string words = workload::name(capacity.binding.resource) + (where.empty() ? "" : " of " + where) + " is the bottleneck";
   if (std::isfinite(capacity.next.per_s) && capacity.per_s > 0)
     words += std::string(", then ") + workload::name(capacity.next.resource) + " at " +
              (capacity.next.per_s >= 1000 ? analysis::grouped(static_cast<std::uint64_t>(std::llround(capacity.next.per_s)))
                                           : analysis::significant(capacity.next.per_s, 3));
-  return words + "; bottleneck law";
+  return words + "; bottleneck analysis";
 }
 
 Metric throughput(const std::string& name, const workload::Capacity& capacity, const workload::Deployment& deployment, const std::string& what) {
@@ -161,7 +161,7 @@ Metrics solve(const Scenario& scenario, const world::Options& world, std::size_t
 Metric most_measured(const std::string& at, const Cluster& cluster) {
   const double per_s = most_measured_per_s(cluster);
   const bool is_cited = !cluster.measured.source.empty() && !cluster.calibration;
-  const std::string test = is_cited ? cluster.measured.source : "the largest load test of the profile or the scenario, for so many brokers";
+  const std::string test = is_cited ? cluster.measured.source : "the largest load test of the profile or the scenario, for this many brokers";
   return {.name = at + named::throughput_measured,
           .value = per_s,
           .low = per_s,
@@ -176,18 +176,18 @@ Metric most_measured(const std::string& at, const Cluster& cluster) {
 void add_latency(const std::string& at, const Cluster& cluster, const workload::Deployment& deployment, double demand, Metrics& out) {
   if (demand <= 0) return;
   const ClientLatency latency = client_latency(cluster, deployment, workload::healthy(deployment), demand);
-  const std::string rate = analysis::significant(demand, 3) + " a second, all healthy";
+  const std::string rate = analysis::significant(demand, 3) + " per second, with all brokers healthy";
   const auto add = [&](const char* name, double value) {
     Metric metric{.name = at + name,
                   .value = {},
                   .low = {},
                   .high = {},
                   .unit = "s",
-                  .method = "none: more is asked for than is carried, so queues grow without end: " + rate,
+                  .method = "none, because the load exceeds the throughput and queues grow without limit: " + rate,
                   .origin = Origin::approximated};
     if (std::isfinite(value)) {
       metric.value = value;
-      metric.method = "approximation in closed form at " + rate + (latency.is_limited ? "; back pressure rejects some commands to keep it there" : "");
+      metric.method = "analytical approximation at " + rate + (latency.is_limited ? "; back pressure rejects some commands to keep it there" : "");
     }
     out.push_back(std::move(metric));
   };
@@ -206,7 +206,7 @@ Metric long_run(const std::string& at, const analysis::LongRun& of, double longe
           .origin = Origin::simulated};
 }
 
-std::string per_second(double value) { return analysis::significant(value, 3) + " a second"; }
+std::string per_second(double value) { return analysis::significant(value, 3) + " per second"; }
 
 // Returns demand_met without a simulation. That is only possible if the demand is carried always or never.
 std::optional<Metric> demand_met_surely(const std::string& at, const Metric* up, workload::Carried carried, double demand, double carried_per_s) {
@@ -217,13 +217,13 @@ std::optional<Metric> demand_met_surely(const std::string& at, const Metric* up,
         .low = 0,
         .high = 0,
         .unit = "1",
-        .method = per_second(demand) + " are asked for, and " + per_second(carried_per_s) + " are carried when everything runs; bottleneck law",
+        .method = per_second(demand) + " are needed, and the healthy cluster sustains " + per_second(carried_per_s) + "; bottleneck analysis",
         .exact = true,
         .origin = Origin::calculated};
   if (carried != workload::Carried::always || up == nullptr) return std::nullopt;
   Metric metric = *up;
   metric.name = at + named::demand_met;
-  metric.method = "uptime.all: " + per_second(carried_per_s) + " are carried even where one broker leads all of its partitions; " + up->method;
+  metric.method = "uptime.all: the cluster sustains " + per_second(carried_per_s) + " even if one broker leads all of its partitions; " + up->method;
   return metric;
 }
 
@@ -236,7 +236,7 @@ Metric demand_met(const std::string& at, const Metric& up, const analysis::Estim
   if (up.value) metric.value = uptime(*up.value - short_of.value.value_or(0));
   if (up.low && short_of.high) metric.low = uptime(*up.low - *short_of.high);
   if (up.high) metric.high = uptime(*up.high - short_of.low.value_or(0));
-  metric.method = "uptime.all less shortfalls of " + analysis::significant(demand, 3) + " a second: " + short_of.method;
+  metric.method = "uptime.all minus the time with a throughput below " + analysis::significant(demand, 3) + " per second: " + short_of.method;
   return metric;
 }
 
@@ -258,7 +258,7 @@ void subtract_throttling(double share, Metric& met) {
   if (!met.value && met.low) met.value = met.high = 1;
   for (std::optional<double>* part : {&met.value, &met.low, &met.high})
     if (*part) **part = std::max(0.0, **part - share);
-  met.method += "; throttling while exports have stopped calculated";
+  met.method += "; throttling during export outages is calculated";
 }
 
 }  // namespace

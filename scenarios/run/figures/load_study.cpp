@@ -63,7 +63,7 @@ LoadStudy::States LoadStudy::states() const {
     states.all.push_back({std::move(title), capacity, is_carried ? client_latency(cluster(), deployment, state, demand_) : ClientLatency{}});
   };
   const workload::State healthy = workload::healthy(deployment_);
-  add("all run, leaders balanced", deployment_, healthy, workload::capacity(deployment_, healthy));
+  add("healthy, leaders balanced", deployment_, healthy, workload::capacity(deployment_, healthy));
   if (deployment_.machines.size() > 1) {
     const workload::Loss loss = workload::node_lost(deployment_);
     const auto down = workload::brokers_at(deployment_.machine_of, loss.which);

@@ -138,7 +138,7 @@ std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const worl
   if (tasks.empty()) return std::nullopt;
   const auto number = [](double value) { return analysis::Cell{analysis::significant(value, 3), value}; };
   analysis::Sheet sheet{.key = "people",
-                        .title = "What people have to do",
+                        .title = "What operators have to do",
                         .method = "exact: expected over all elements, from rates and mean durations",
                         .columns = {{"what", "what", ""},
                                     {"kind", "kind", ""},
@@ -160,19 +160,20 @@ std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const worl
     return std::any_of(world.member_replacements.begin(), world.member_replacements.end(), [&](const auto& steps) { return steps.by == by; });
   };
   if (is_by(world::MemberReplacement::By::people) || is_by(world::MemberReplacement::By::operator_program))
-    sheet.notes.push_back(std::string(is_by(world::MemberReplacement::By::people) ? "People are" : "An operator program is") +
-                          " assumed to replace a member that has lost its disk; see operations.memberReplacement.");
+    sheet.notes.push_back(std::string(is_by(world::MemberReplacement::By::people) ? "On-call staff are" : "A Kubernetes operator is") +
+                          " assumed to replace a member that has lost its disk. See operations.memberReplacement.");
   if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& one) { return one.members.healing.rejoining.has_value(); }))
     sheet.notes.emplace_back(
-        "A removed server stays out until its data are deleted and it is joined. That time is assumed; see operations.memberReplacement.");
+        "A removed server stays out until its data is deleted and it rejoins. The time for this is assumed. See operations.memberReplacement.");
   if (std::any_of(tasks.begin(), tasks.end(), [](const Task& task) { return task.kind == "improvised"; }))
-    sheet.notes.emplace_back("The time of an improvised recovery is an assumption; operations.lastReplica describes a prepared one.");
+    sheet.notes.emplace_back("The time of an improvised recovery is an assumption. Use operations.lastReplica to describe a prepared procedure.");
   if (!world.failovers.empty())
-    sheet.notes.emplace_back("Failovers count when they begin. People stop if the region returns; only the others need a failback.");
+    sheet.notes.emplace_back(
+        "Every failover that begins is counted. Operators abort it if the region returns, so only completed failovers need a failback.");
   if (scenario.operations)
-    sheet.notes.push_back("On " + scenario.operations->platform + ", with somebody there " + scenario.operations->coverage +
-                          " (waiting for them is not in the times); what is not here is restarted by the platform or the provider. What people cost: "
-                          "nines cost, with costs.staff.");
+    sheet.notes.push_back("The platform is " + scenario.operations->platform + ", and operators are on call " + scenario.operations->coverage +
+                          ". The times exclude the wait for an operator. The platform or the provider restarts everything that is not listed. For "
+                          "the cost of staff, set costs.staff and run 'nines cost'.");
   return sheet;
 }
 

@@ -38,10 +38,10 @@ std::vector<analysis::Alarm> pod_alarms(const Scenario& scenario, const world::O
       alarms.push_back(worded_alarm(analysis::Alarm::Kind::self_defeating, cluster.name, prefix + words, {subject}));
     };
     if (lacks_volumes(scenario, cluster))
-      add("lifetime", "The data are on no persistent volume, so replacing all pods at once loses them." +
+      add("lifetime", "The data is not on persistent volumes, so it is lost if all pods are replaced at once." +
                           as_detail(" Give the pods volumes" + as_hint(" (disk.lifetime)") + "."));
     if (updates_too_fast(scenario, world, c))
-      add("readiness", "A rolling update stops the next pod before the last one has joined, so updates can lose the quorum." +
+      add("readiness", "A rolling update stops the next pod before the previous one has rejoined, so updates can lose the quorum." +
                            as_detail(" Add a readiness probe that waits for Raft, or minReadySeconds" + as_hint(" (cluster.start.readyAfter)") + "."));
   }
   return alarms;

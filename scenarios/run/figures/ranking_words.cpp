@@ -37,19 +37,21 @@ std::string input_value(const Ranking::Decider& decider, double value) {
 
 std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   const Ranking& ranking = pair.ranking;
-  std::vector<std::string> sentences{
-      fmt::format("The ranking is {}: {} is down less in {}.", verdict_word(ranking), analysis::plain(pair.winner), draws_said(ranking))};
+  std::vector<std::string> sentences{fmt::format("The ranking is {}: {} has less downtime in {}.",
+                                                 ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking),
+                                                 analysis::plain(pair.winner), draws_said(ranking))};
   if (!ranking.decider) return sentences;
   const Ranking::Decider& decider = *ranking.decider;
   if (decider.of == DeciderOf::simulation_noise)
-    sentences.emplace_back("Simulation noise decides: more replications may settle it.");
+    sentences.emplace_back("The difference is within the simulation noise. More replications may settle it.");
   else if (decider.turns_at)
-    sentences.push_back(fmt::format("What decides is {}, taken as {}: {} {}, {} is down less.", input_said(decider), input_value(decider, decider.base),
-                                    *decider.turns_at < decider.base ? "below" : "above", input_value(decider, *decider.turns_at), analysis::plain(pair.loser)));
+    sentences.push_back(fmt::format("The ranking depends on {}, assumed to be {}. If it is {} {}, {} has less downtime.", input_said(decider),
+                                    input_value(decider, decider.base), *decider.turns_at < decider.base ? "below" : "above",
+                                    input_value(decider, *decider.turns_at), analysis::plain(pair.loser)));
   else
-    sentences.push_back(fmt::format("What decides most is {}, taken as {}.", input_said(decider), input_value(decider, decider.base)));
+    sentences.push_back(fmt::format("The ranking depends most on {}, assumed to be {}.", input_said(decider), input_value(decider, decider.base)));
   if (const std::optional<Ranking::Decider>& assumed = ranking.assumed)
-    sentences.push_back(fmt::format("So does {}, which is assumed to be {}: {} {}, the ranking turns.", input_said(*assumed),
+    sentences.push_back(fmt::format("It also depends on {}, assumed to be {}. If that is {} {}, the ranking is reversed.", input_said(*assumed),
                                     input_value(*assumed, assumed->base), assumed->turns_at < assumed->base ? "below" : "above",
                                     input_value(*assumed, assumed->turns_at.value_or(0))));
   return sentences;
@@ -57,24 +59,25 @@ std::vector<std::string> ranking_sentences(const RankedPair& pair) {
 
 std::string ranking_suffix(const Ranking& ranking) {
   if (ranking.verdict() != Ranking::Verdict::open) return fmt::format(" (holds in {})", draws_said(ranking));
-  return fmt::format(" (open: holds in {}{})", draws_said(ranking), ranking.decider ? "; " + input_said(*ranking.decider) + " decides" : "");
+  return fmt::format(" (uncertain: holds in {}{})", draws_said(ranking), ranking.decider ? ", and depends on " + input_said(*ranking.decider) : "");
 }
 
 analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs) {
-  analysis::Sheet sheet{.key = "ranking",
-                        .title = "Which is down less",
-                        .method = "each draw takes all failure rates and durations from their ranges, the same for both designs; open below 80 %",
-                        .columns = {{"winner", "down less", ""},
-                                    {"loser", "than", ""},
-                                    {"wins", "wins", "1"},
-                                    {"draws", "draws", "1"},
-                                    {"verdict", "ranking", ""},
-                                    {"decided_by", "decided by", ""},
-                                    {"input", "", ""},
-                                    {"turns_at_factor", "turns at ×", "1"}},
-                        .rows = {},
-                        .shown = 1000,
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "ranking",
+      .title = "Which design has less downtime",
+      .method = "each trial draws all failure rates and durations from their ranges, and uses them for both designs; below 80 %, the ranking is open",
+      .columns = {{"winner", "down less", ""},
+                  {"loser", "than", ""},
+                  {"wins", "wins", "1"},
+                  {"draws", "draws", "1"},
+                  {"verdict", "ranking", ""},
+                  {"decided_by", "decided by", ""},
+                  {"input", "", ""},
+                  {"turns_at_factor", "turns at ×", "1"}},
+      .rows = {},
+      .shown = 1000,
+      .notes = {}};
   const auto count = [](std::uint64_t number) { return analysis::Cell{std::to_string(number), static_cast<double>(number)}; };
   for (const auto& [winner, loser, ranking] : pairs) {
     const Ranking::Decider decider = ranking.decider.value_or(Ranking::Decider{});

@@ -31,14 +31,14 @@ const char* way_back_text(analysis::Recovery::By by, const world::LastReplica* s
   switch (by) {
     case analysis::Recovery::By::nothing: return "the fault does not affect this cluster";
     case analysis::Recovery::By::election: return "the quorum remains and elects a leader";
-    case analysis::Recovery::By::failover: return "people fail over, unless the fault ends first";
+    case analysis::Recovery::By::failover: return "operators fail over, unless the fault ends first";
     case analysis::Recovery::By::last_replica:
-      return steps->is_improvised ? "people improvise a way to force the surviving replicas back into service; its times are assumed"
-                                  : "people force the surviving replicas back into service";
+      return steps->is_improvised ? "operators improvise a way to force the surviving replicas back into service; its times are assumed"
+                                  : "operators force the surviving replicas back into service";
     case analysis::Recovery::By::repair: return "the cluster waits for the end of the fault";
     case analysis::Recovery::By::restore: break;
   }
-  return "people restore the data when all machines run";
+  return "operators restore the data once all machines are running";
 }
 
 // The cluster and its external database recover side by side, so the slower one decides. Returns whether that is the database.
@@ -112,7 +112,7 @@ void add_fault_recovery(const world::Options& world, std::size_t cluster, const 
     out.push_back(recovery_metric(rto, recovery->time->mean, how));
     out.push_back(recovery_metric(rto + ".p95", recovery->time->p95, how));
     if (recovery->failback)
-      out.push_back(recovery_metric(rto + ".failback", *recovery->failback, "people redeploy the region, and it is sent the data"));
+      out.push_back(recovery_metric(rto + ".failback", *recovery->failback, "operators redeploy the region, and the data is copied to it"));
   }
   add_rpo(prefix + "rpo." + mode.name, *recovery, out);
 }
@@ -151,10 +151,10 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
     add("rto.backup.p95", time->p95, how);
   }
   if (const double every_s = seconds(restore.every); restore.has_backups)
-    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s}, "the scenario says so"));
+    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s}, "set in the scenario"));
   const world::LostWork lost = world::lost_work(restore, world::restore_from(world, restore, failure::Scope::node));
-  add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "data are lost at any moment between two backups");
-  add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "data are lost just before a backup is complete");
+  add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "the loss can happen at any time between two backups");
+  add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "the loss happens just before a backup is complete");
   if (destroyer == nullptr) return;
   analysis::Metric& most = out.back();
   most.exact = false;
@@ -180,9 +180,9 @@ void add_objectives(const world::Options& world, std::size_t cluster, const anal
   if (longest && is_known)
     out.push_back(recovery_metric(prefix + analysis::named::rto, *longest, "the longest mean recovery from a destroyed zone or region"));
   if (!most_s) return;
-  out.push_back(std::isfinite(*most_s)
-                    ? recovery_metric(prefix + analysis::named::rpo, {*most_s, *most_s, *most_s}, "the most that a destroyed zone or region takes")
-                    : all_data_lost(prefix + analysis::named::rpo));
+  out.push_back(std::isfinite(*most_s) ? recovery_metric(prefix + analysis::named::rpo, {*most_s, *most_s, *most_s},
+                                                         "the most data lost if a zone or region is destroyed")
+                                       : all_data_lost(prefix + analysis::named::rpo));
 }
 
 // How often a fault occurs that can start a failover.
@@ -219,7 +219,7 @@ std::optional<analysis::Metric> lost_work_metric(const std::string& prefix, cons
   if (share.high <= 0) return std::nullopt;
   const double a_year = seconds(year);
   return recovery_metric(prefix + "data_loss.work_per_year", {a_year * share.value, a_year * share.low, a_year * share.high},
-                         "the rate of each kind of loss times what it loses; all data count as a year");
+                         "the rate of each kind of loss times the data it loses; a total loss counts as one year");
 }
 
 // Without majorities, what several faults lose together depends on their order.
@@ -247,7 +247,7 @@ std::optional<analysis::Metric> loss_rate_metric(const std::string& prefix, cons
                                                             : "";
   loss.high_per_s += failovers;
   const bool is_sharp = loss.is_sharp();
-  std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "a majority of disks is empty, so people restore" : "no replica keeps the data";
+  std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "most disks are empty, so operators restore a backup" : "no replica keeps the data";
   if (flushes_late) event += ", or machines lose what they have not flushed";
   if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
   return analysis::Metric{.name = prefix + analysis::named::data_loss,

@@ -53,7 +53,7 @@ void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& me
     const bool is_median = metric.name == prefix + named::latency_p50;
     if (slowed < notable_share || !metric.value || (!is_median && metric.name != prefix + named::latency_p99)) continue;
     metric.value = std::max(*metric.value, analysis::quantile_with(usual, modes, is_median ? 0.5 : 0.99));
-    metric.method = "approximation in closed form, with the " + analysis::significant(100 * slowed, 2) + " % of the commands that pass a slow broker";
+    metric.method = "analytical approximation, with the " + analysis::significant(100 * slowed, 2) + " % of the commands that pass a slow broker";
   }
   const double worst_s = std::ranges::max(modes, {}, &SlowBrokers::p99_s).p99_s;
   const bool is_finite = std::isfinite(worst_s);
@@ -62,8 +62,8 @@ void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& me
                      .low = {},
                      .high = {},
                      .unit = "s",
-                     .method = is_finite ? "approximation in closed form, for the worst fault that slows a broker"
-                                         : "none: a slow broker does not sustain its load, so queues grow without end",
+                     .method = is_finite ? "analytical approximation, for the worst fault that slows a broker"
+                                         : "none: a slow broker does not sustain its load, so queues grow without limit",
                      .origin = analysis::Origin::approximated});
   if (const double hit = slowed + sum(&SlowBrokers::failed); hit >= share_to_mention)
     metrics.back().detail = analysis::significant(100 * hit, 2) + " % of the commands";

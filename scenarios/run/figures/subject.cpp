@@ -120,7 +120,7 @@ Wording standby_said(const Scenario& scenario, const Cluster& cluster) {
   const auto time = [](Duration length) { return analysis::exact_time_said(seconds(length)); };
   std::string words = cluster.support.hot_standby + ", " + time(standby->behind) + (standby->is_lag_given ? " behind" : " behind (assumed)");
   if (!cluster.support.hot_standby_note.empty()) words += "; " + cluster.support.hot_standby_note;
-  if (standby->moves_after) return analysis::plain(words) + "; people move to it after an outage of " + time(*standby->moves_after);
+  if (standby->moves_after) return analysis::plain(words) + "; operators switch to it after an outage of " + time(*standby->moves_after);
   return analysis::plain(words) + as_hint("; to use it in outages too, set operations.standby.movesAfter");
 }
 

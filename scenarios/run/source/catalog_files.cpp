@@ -37,7 +37,7 @@ Result<Catalogs> checked_catalog(const CatalogPath& named, const SourceFile& fil
   const Node* kind = root->find("kind");
   const std::string_view key = kind == nullptr ? "" : catalog_key_for(kind->text);
   if (key == named.key) return read_catalog_file(file, bases);
-  return fail(kind == nullptr ? root->place : kind->place, fmt::format("catalogs.{} takes a file with 'kind: {}'{}", named.key, kinds_for_key(named.key),
+  return fail(kind == nullptr ? root->place : kind->place, fmt::format("catalogs.{} requires a file with 'kind: {}'{}", named.key, kinds_for_key(named.key),
                                                                        key.empty() ? "" : fmt::format("; name this file under catalogs.{}", key)));
 }
 

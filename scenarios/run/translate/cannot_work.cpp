@@ -30,7 +30,7 @@ namespace {
 
 using analysis::size_said;
 
-constexpr const char* left_out = "the uptime leaves that out";
+constexpr const char* left_out = "The uptime does not account for this";
 
 bool has_own_retentions(const Cluster& cluster) {
   return std::ranges::any_of(topics_of(cluster), [&](const Topic& topic) { return retained(cluster, topic) != cluster.footprint.retention; });
@@ -40,7 +40,7 @@ bool has_own_retentions(const Cluster& cluster) {
 std::pair<std::string, Wording> reason_for_log(const Scenario& scenario, const Cluster& cluster) {
   const double kept_s = kept_log_s(scenario, cluster);
   const std::string time = analysis::exact_time_said(kept_s);
-  if (has_own_retentions(cluster)) return {"What the topics retain", " Let them retain less, or use larger disks."};
+  if (has_own_retentions(cluster)) return {"The retention of the topics", " Reduce the retention, or use larger disks."};
   if (kept_s <= mean_retained_s(cluster)) return {"The retention of " + time, as_hint(" Shorten footprint.retention, or use larger disks.")};
   if (kept_s > uncompacted_log_s(cluster))
     return {"The log of " + time + " between continuous backups", " Take backups more often, or use larger disks."};
@@ -58,15 +58,15 @@ std::optional<Wording> too_small_disk(const Scenario& scenario, const world::Opt
   const double room = disk.room(cluster.footprint.free_for_commands), log = disk.log_per_s * disk.kept_s;
   if (log <= room) return std::nullopt;
   const std::string needs =
-      fmt::format("needs a disk of {}, and {} has {}", size_said(disk.size - room + log), analysis::plain(disk.name), size_said(disk.size));
+      fmt::format("needs a disk of {}, but {} has {}", size_said(disk.size - room + log), analysis::plain(disk.name), size_said(disk.size));
   if (room > 0) {
     const auto [reason, remedy] = reason_for_log(scenario, cluster);
     return fmt::format("{} {}.", reason, needs) +
-           as_detail(fmt::format(" At this load, it is full after {}; {}.", analysis::time_said(disk.time_to_hold_s(room)), left_out) + remedy);
+           as_detail(fmt::format(" At this load, the disk is full after {}. {}.", analysis::time_said(disk.time_to_hold_s(room)), left_out) + remedy);
   }
   const std::string what =
       disk.state > 0 ? fmt::format("The state of {}", analysis::number_of(static_cast<std::size_t>(disk.replicas), "replica", "replicas")) : "A broker";
-  return fmt::format("{} {}.", what, needs) + as_detail(fmt::format(" It rejects all commands; {}. Use larger disks.", left_out));
+  return fmt::format("{} {}.", what, needs) + as_detail(fmt::format(" It rejects all commands. {}. Use larger disks.", left_out));
 }
 
 std::optional<Wording> too_frequent_backups(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
@@ -74,8 +74,8 @@ std::optional<Wording> too_frequent_backups(const Scenario& scenario, const worl
   if (!scenario.operations || !scenario.operations->backup) return std::nullopt;
   const Duration every = scenario.operations->backup->every, takes = backup_time(scenario, cluster);
   if (takes <= every) return std::nullopt;
-  return fmt::format("A backup takes {}, and one is due every {}, so more data are lost than the RPO says.", analysis::time_said(seconds(takes)),
-                     analysis::exact_time_said(seconds(every))) +
+  return fmt::format("A backup takes {}, but one is due every {}. A failure can therefore lose more data than the RPO shown.",
+                     analysis::time_said(seconds(takes)), analysis::exact_time_said(seconds(every))) +
          as_hint(" Raise operations.backup.every.");
 }
 
@@ -85,16 +85,17 @@ std::optional<Wording> recovery_in_place(const Scenario& scenario, const world::
   for (const auto& replicas : world.clusters[cluster].partitions)
     for (const world::Replica& replica : replicas)
       if (world.topology.regions[world::region_of(world, replica.broker).index()].name != name) return std::nullopt;
-  return fmt::format("Backups and standby in {} are lost with the cluster, which runs there; {}.", name, left_out) +
-         as_hint(" Name another operations.recoveryRegion.");
+  return fmt::format("The cluster itself runs in {}, so backups and a standby there are lost with it. {}.", name, left_out) +
+         as_hint(" Set operations.recoveryRegion to another region.");
 }
 
 std::optional<Wording> disks_in_memory(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
   const Cluster& cluster = scenario.clusters[index];
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.disk.type == "memory" && std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) != cluster.pools.end())
-      return fmt::format("The brokers of pool {} keep their data in memory and lose all of them whenever a machine stops or loses power{}.",
-                         analysis::plain(pool.name), DataLifetime(scenario).is_in_memory() ? "" : "; the figures leave that out, because other brokers have disks") +
+      return fmt::format("The brokers of pool {} keep their data in memory and lose all of it whenever a machine stops or loses power{}.",
+                         analysis::plain(pool.name),
+                         DataLifetime(scenario).is_in_memory() ? "" : ". The figures do not account for this, because other brokers have disks") +
              as_detail(" Use disks.");
   return std::nullopt;
 }
@@ -108,7 +109,7 @@ std::optional<Wording> unsold_disks(const Scenario& scenario, const world::Optio
     if (exceeds(disk.iops, disk.largest.iops)) limits.push_back(analysis::said(disk.largest.iops) + " IOPS");
     if (exceeds(disk.bytes_per_s, disk.largest.bytes_per_s)) limits.push_back(analysis::said(disk.largest.bytes_per_s / 0x1p20) + " MiB/s");
     if (!limits.empty() && std::ranges::count(scenario.clusters[index].pools, pool.name) > 0)
-      return fmt::format("A {} volume has at most {}, and the disks of pool {} have more.", analysis::plain(disk.type), analysis::listed(limits),
+      return fmt::format("A {} volume is limited to {}, but the disks of pool {} exceed that.", analysis::plain(disk.type), analysis::listed(limits),
                          analysis::plain(pool.name)) +
              as_detail(" Use more brokers, or several volumes for each" + as_hint(" (disk.volumes)") + ".");
   }
@@ -119,9 +120,9 @@ std::optional<Wording> exceeded_quota(const Scenario& scenario, const world::Opt
   const Cluster& cluster = scenario.clusters[index];
   const std::int64_t quota = cluster.footprint.quota;
   if (quota <= 0 || cluster.is_state_assumed || cluster.state_bytes <= quota) return std::nullopt;
-  return fmt::format("The state of {} exceeds the quota of {}, so {} accepts no writes; {}.", size_said(static_cast<double>(cluster.state_bytes)),
+  return fmt::format("The state of {} exceeds the quota of {}, so {} accepts no writes. {}.", size_said(static_cast<double>(cluster.state_bytes)),
                      size_said(static_cast<double>(quota)), cluster.profile_name, left_out) +
-         as_hint(" Raise footprint.quota, here and in the product.");
+         as_hint(" Raise footprint.quota, both in the scenario and in the product.");
 }
 
 std::optional<Wording> too_large_write(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
@@ -130,9 +131,9 @@ std::optional<Wording> too_large_write(const Scenario& scenario, const world::Op
   const std::int64_t size = cluster.load.kind == Load::Kind::process_instances ? cluster.load.payload_bytes : cluster.load.bytes;
   if (most <= 0 || size <= most) return std::nullopt;
   const std::string& name = product_of(cluster).words.name;
-  return fmt::format("{} accepts at most {} in one write, so it rejects this load of {} each; {}.", name.empty() ? cluster.profile_name : name,
+  return fmt::format("{} accepts at most {} in one write, so it rejects these writes of {}. {}.", name.empty() ? cluster.profile_name : name,
                      size_said(static_cast<double>(most)), size_said(static_cast<double>(size)), left_out) +
-         as_detail(" Write less" + as_hint(", or raise footprint.maxWrite, here and in the product") + ".");
+         as_detail(" Use smaller writes" + as_hint(", or raise footprint.maxWrite, both in the scenario and in the product") + ".");
 }
 
 // Compares what the replicas of one broker reserve with its limit, and what those of all clusters on a machine reserve with its memory.
@@ -149,9 +150,9 @@ std::optional<Wording> too_little_memory(const Scenario& scenario, const world::
         if (c == index) of_broker[replica.broker] += bytes;
       }
   const auto sentence = [&](const std::string& where, double needed, std::int64_t there) {
-    return fmt::format("The replicas on {} reserve {} of memory, and it has {}.", analysis::plain(where), size_said(needed),
+    return fmt::format("The replicas on {} reserve {} of memory, but it has only {}.", analysis::plain(where), size_said(needed),
                        size_said(static_cast<double>(there))) +
-           as_detail(fmt::format(" Brokers can run out of memory; {}. Use more memory or brokers", left_out) +
+           as_detail(fmt::format(" Brokers can run out of memory. {}. Use more memory or brokers", left_out) +
                      as_hint(", or lower footprint.memoryPerReplica") + ".");
   };
   for (const auto& [id, needed] : of_broker) {
@@ -174,8 +175,9 @@ std::optional<Wording> endless_updates(const Scenario& /*scenario*/, const world
     const double stop_s = mode.duration.sample_mean_s(), every_s = mode.up_time.sample_mean_s();
     const double between_s = seconds(mode.rollout->pause) + (mode.rollout->wait_for == failure::Rollout::WaitFor::pause ? 0 : stop_s);
     if (const double takes_s = (steps - 1) * between_s + stop_s; takes_s > every_s)
-      return fmt::format("A rolling update takes at least {}, and one is due every {}.", analysis::time_said(takes_s), analysis::time_said(every_s)) +
-             as_detail(" A simulation skips those that are due meanwhile" + as_hint("; --method exact counts them all") + ".") +
+      return fmt::format("A rolling update takes at least {}, but one is due every {}.", analysis::time_said(takes_s), analysis::time_said(every_s)) +
+             as_detail(" A simulation skips updates that fall due while another one is running" +
+                       as_hint(", whereas --method exact counts them all") + ".") +
              as_hint(" Raise operations.upgrades.every.");
   }
   return std::nullopt;
@@ -196,8 +198,8 @@ std::optional<Wording> too_few_requests(const Scenario& scenario, const world::O
   double rejected = 1;
   for (int requests = 1; requests <= deployment.admission.most_requests; ++requests) rejected = offered * rejected / (requests + offered * rejected);
   if (rejected < 0.01) return std::nullopt;
-  return fmt::format("The fixed limit of requests rejects up to {:.0f} % of the load at random, although the throughput is enough.", 100 * rejected) +
-         as_hint(" Raise flowControl.requests.fixed; 'nines incident' counts the rejections.");
+  return fmt::format("The fixed request limit rejects up to {:.0f} % of the load at random, although the cluster could sustain it.", 100 * rejected) +
+         as_hint(" Raise flowControl.requests.fixed. Use 'nines incident' to count the rejections.");
 }
 
 std::optional<Wording> killed_at_start(const Scenario& scenario, const world::Options& world, std::size_t index) {
@@ -253,7 +255,7 @@ constexpr ObstacleRule obstacle_rules[] = {
     {"catch_up", nullptr, never_caught_up, "A follower that falls behind catches up"},
     {"updates", nullptr, endless_updates},
     // Erlang's loss formula.
-    {"requests", nullptr, too_few_requests, "The fixed limit of requests is enough"}};
+    {"requests", nullptr, too_few_requests, "The fixed request limit is high enough"}};
 
 // " See values.yaml:12." Empty if no file has these keys, and in sweeps, which keep no places.
 std::string lines_said(const Scenario& scenario, const Breach& breach) {
@@ -285,7 +287,7 @@ std::optional<analysis::Alarm> threshold_of_rule(const ObstacleRule& rule, const
   if (rule.otherwise == nullptr) return std::nullopt;
   const Cluster& cluster = scenario.clusters[index];
   const double kept_s = kept_log_s(scenario, cluster);
-  const std::string log = has_own_retentions(cluster)           ? "what the topics retain"
+  const std::string log = has_own_retentions(cluster)           ? "the retained data of the topics"
                           : kept_s > uncompacted_log_s(cluster) ? analysis::exact_time_said(kept_s)
                                                                 : "the log between two snapshots";
   const auto occurs = [&](const Scenario& tried, const world::Options& world) { return !obstacles_by(rule, tried, world, index).empty(); };

@@ -218,7 +218,7 @@ std::optional<Wording> unplaced_pod(const Scenario& scenario, const world::Optio
     const auto unplaced = first_unplaced(pods.packing);
     if (!unplaced || pods.owners[unplaced->pod].second != cluster) continue;
     const std::string when = unplaced->lost_zone ? "Without zone " + analysis::plain(world.topology.zones[*unplaced->lost_zone].name) + ", no" : "No";
-    return fmt::format("{} node of the pool {} has room for {}, which requests {}; the figures leave that out.", when, analysis::plain(pool.name),
+    return fmt::format("{} node of the pool {} has room for {}, which requests {}. The figures do not account for this.", when, analysis::plain(pool.name),
                        analysis::plain(pods.owners[unplaced->pod].first), resources_said(pods.packing.pods[unplaced->pod].request, pool)) +
            as_detail(fmt::format(" A node has {} for pods. Add nodes, use larger ones, or set resources.requests.", resources_said(pods.packing.room, pool)));
   }

@@ -26,7 +26,7 @@ std::optional<Wording> too_short_probe(const Cluster& cluster, const world::Opti
   if (!kills_all && least_s + steps.snapshot_s <= allowed_s) return std::nullopt;
   return fmt::format("The probe allows {}, but a broker {}needs {} to start{}.", analysis::time_said(allowed_s), kills_all ? "" : "that receives a snapshot ",
                      analysis::time_said(kills_all ? least_s : least_s + steps.snapshot_s), cluster.start.is_state_given ? "" : " with the assumed state") +
-         as_detail(fmt::format(" {} it again and again.", kills_all ? "The probe kills" : "A probe that waits for that kills")) +
+         as_detail(fmt::format(" {} it repeatedly.", kills_all ? "The probe kills" : "A probe that waits for the snapshot kills")) +
          as_hint(" Raise " + cluster.path + ".start.probe.");
 }
 
@@ -35,9 +35,9 @@ std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Opt
   const failure::StartSteps steps = world::slowest_start(world, index);
   if (!steps.is_overtaken()) return std::nullopt;
   return fmt::format(
-             "A follower that falls behind never catches up under this load: a snapshot takes {} to arrive, and the leader deletes its log every {}.",
+             "A follower that falls behind never catches up under this load. A snapshot takes {} to arrive, but the leader deletes its log every {}.",
              analysis::time_said(steps.snapshot_s), analysis::time_said(steps.period_s)) +
-         as_detail(" The figures count one snapshot.");
+         as_detail(" The figures assume that one snapshot is enough.");
 }
 
 }  // namespace nines::scenarios

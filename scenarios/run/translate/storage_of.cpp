@@ -102,12 +102,12 @@ std::optional<std::string> assumed_storage_note(const Cluster& cluster) {
   if (!is_storage_assumed(cluster)) return std::nullopt;
   std::string note = cluster.calibration
                          ? "The secondary storage is assumed to keep up."
-                         : "The size of the secondary storage is assumed: as in Camunda's load tests, in proportion to the brokers' CPU.";
+                         : "The size of the secondary storage is assumed to be proportional to the brokers' CPU, as in Camunda's load tests.";
   // The sentence does not depend on the load, so a sweep over loads has it only once.
   const double records = cluster.costs.service.exported * (cluster.load.kind == Load::Kind::process_instances ? cluster.load.appends_per_instance : 1);
   const bool counts_optimize = cluster.storage.serves_optimize && cluster.costs.optimize_s > 0;
   const char* kind = cluster.storage.is_relational ? "The database" : counts_optimize ? "Elasticsearch with Optimize" : "Elasticsearch";
-  note += fmt::format(" {} needs a vCPU for about every {} {} a second.", kind,
+  note += fmt::format(" {} needs about one vCPU for every {} {} per second.", kind,
                       analysis::significant(busy_vcpu_speed() / storage_cpu_s(cluster) / records, 2), command_words(cluster));
   return note + fmt::format(" Describe yours under '{}.components.secondaryStorage'.", cluster.path);
 }

@@ -22,8 +22,8 @@ std::optional<std::string> too_short_timeout(const Cluster& written, const world
   const double least_s = least_election_timeout(written, world, cluster).seconds;
   const double timeout_s = seconds(world.clusters[cluster].profile.election_timeout);
   if (timeout_s >= least_s) return std::nullopt;
-  return fmt::format("The tuning guide of {} asks for an election timeout of at least {} round trips: {} here, not {}", written.profile_name,
-                     written.support.round_trips, analysis::time_said(least_s), analysis::time_said(timeout_s));
+  return fmt::format("The tuning guide of {} asks for an election timeout of at least {} round trips. That is {} here, but the timeout is {}",
+                     written.profile_name, written.support.round_trips, analysis::time_said(least_s), analysis::time_said(timeout_s));
 }
 
 bool is_among_words(const std::string& word, const std::vector<std::string>& words) {
@@ -41,7 +41,7 @@ void add_machine_excesses(const Scenario& scenario, const Cluster& written, std:
   for (const NodePool& pool : scenario.topology.pools) {
     const double iops = lower_limit(pool.disk.iops, pool.disk.is_on_network ? pool.machine.disk_iops : 0);
     if (!is_among_words(pool.name, written.pools) || supports_iops(support, iops)) continue;
-    all.push_back({"iops", fmt::format("The release {} needs disks with {} IOPS, and the {} of the pool {} has {}", written.profile_name,
+    all.push_back({"iops", fmt::format("The release {} needs disks with {} IOPS, but the {} of the pool {} has {}", written.profile_name,
                                        analysis::grouped(static_cast<std::uint64_t>(support.least_iops)), pool.disk.type, pool.name,
                                        analysis::grouped(static_cast<std::uint64_t>(iops)))});
     // zeebe-chaos, 2026-06-19: 25 instances a second on pd-standard, for which the catalogue's hdd gives a third more.
@@ -54,7 +54,7 @@ void add_distance_excesses(const Cluster& written, const world::Options& world, 
   if (const auto sentence = too_short_timeout(written, world, cluster)) all.push_back({"election_timeout", *sentence});
   const double most_s = seconds(written.support.most_round_trip), trip_s = most_s > 0 ? longest_round_trip_s(world, cluster) : 0;
   if (trip_s > most_s)
-    all.push_back({"round_trip", fmt::format("The release {} is meant for round trips of at most {} between its replicas, and these take {}",
+    all.push_back({"round_trip", fmt::format("The release {} is meant for round trips of at most {} between its replicas, but here they take {}",
                                              written.profile_name, analysis::exact_time_said(most_s), analysis::time_said(trip_s))});
 }
 
@@ -160,7 +160,7 @@ std::vector<Excess> excesses_of(const Scenario& scenario, const world::Options& 
   for (const std::string& sentence : obstacles_to_backups(scenario, written)) all.push_back({"backups", sentence});
   const auto& operations = scenario.operations;
   if (operations && operations->standby && operations->standby->kind == Standby::Kind::hot && support.hot_standby.empty())
-    all.push_back({"hot_standby", fmt::format("A hot standby is hypothetical: nothing is known that keeps a second cluster of {} up to date", written.profile_name)});
+    all.push_back({"hot_standby", fmt::format("A hot standby is hypothetical, because no known tool keeps a second cluster of {} up to date", written.profile_name)});
   return all;
 }
 

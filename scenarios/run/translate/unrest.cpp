@@ -43,7 +43,7 @@ std::string reason(const world::Plan& plan, const world::GroupPlan& group) {
   const world::Pace pace = pace_of(plan, group);
   const Duration silent_after = plan.profile(group).quiesce_after;
   if (world::falls_silent_between_writes(plan.profile(group), group))
-    return "each partition falls silent after " + analysis::human_time(seconds(silent_after), 3) + " and is woken by a write every " +
+    return "each partition goes idle after " + analysis::human_time(seconds(silent_after), 3) + " and is woken by a write every " +
            analysis::human_time(seconds(group.arrival_interval), 3);
   const std::string wait = "followers wait " + analysis::human_time(seconds(plan.profile(group).election_timeout), 3) + " for their leader, and ";
   return pace.flush > pace.most ? wait + "a write takes up to " + analysis::human_time(seconds(pace.flush), 3)
@@ -85,10 +85,10 @@ MeasuredUnrest unrest_without_faults(const world::Options& calm, std::uint64_t s
 }  // namespace
 
 std::string Unrest::sentence() const {
-  if (!is_unstable()) return "This cluster is not at rest between its faults, because " + why + '.';
+  if (!is_unstable()) return "This cluster does not settle between faults, because " + why + '.';
   const double tenths = std::pow(10, std::max(0.0, std::floor(std::log10(std::max(1.0, failovers_per_year))) - 1));
   const auto rounded = static_cast<std::uint64_t>(std::round(failovers_per_year / tenths) * tenths);  // Rounded to two digits.
-  return "The cluster is unstable: it changes its leaders about " + analysis::counted(rounded, "times") + " a year without any fault, because " + why + '.';
+  return "The cluster is unstable. It changes leaders about " + analysis::counted(rounded, "times") + " a year without any fault, because " + why + '.';
 }
 
 std::optional<Unrest> unrest_of(const world::Options& world, std::uint64_t seed) {
@@ -118,7 +118,7 @@ Result<void> is_at_rest(const world::Options& world, std::uint64_t seed) {
   const auto unrest = unrest_of(world, seed);
   constexpr double most_events = 1e7;  // The limit per year. The methods `exact` and `rare` simulate hundreds of years.
   if (!unrest || (!unrest->is_unstable() && unrest->events_per_year < most_events)) return {};
-  return fail({worded_error({}, unrest->sentence() + as_detail(" Only a simulation can follow that") + as_hint(": give --method simulate"))});
+  return fail({worded_error({}, unrest->sentence() + as_detail(" Only a simulation can model that") + as_hint(". Use --method simulate"))});
 }
 
 Result<void> is_at_rest_when_sampled(const world::Options& world, std::uint64_t seed) {

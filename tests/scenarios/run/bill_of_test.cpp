@@ -118,9 +118,9 @@ std::string changed(std::string text, const std::string& from, const std::string
 
 TEST(BillOf, AMisspeltNameIsAnErrorAtItsPlace) {
   EXPECT_EQ(first_error(changed(two_regions(), "m6i.xlarge", "m6i.xlrge")),
-            "7: the prices 'aws' know no machine 'm6i.xlrge'; did you mean 'm6i.xlarge'?");
+            "7: the price catalogue 'aws' has no machine 'm6i.xlrge'; did you mean 'm6i.xlarge'?");
   EXPECT_EQ(first_error(two_regions("costs: {pools: {pool: {purchase: spot}}, services: {natgateway: 1}}\n")),
-            "9: the prices 'aws' know no service 'natgateway'; did you mean 'nat-gateway'?");
+            "9: the price catalogue 'aws' has no service 'natgateway'; did you mean 'nat-gateway'?");
   EXPECT_EQ(first_error(without_prices()).substr(0, 32), "0: no price catalogue is chosen;");
 }
 

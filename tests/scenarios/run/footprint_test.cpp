@@ -27,7 +27,7 @@ std::vector<std::string> obstacles(const std::vector<Setting>& settings, const s
 
 TEST(Footprint, AStateMustFitItsDisk) {
   EXPECT_THAT(obstacles({{"cluster.state", "100GiB"}}),
-              testing::Contains(HasSubstr("The state of 3 replicas needs a disk of 303 GiB, and brokers-0 has 64 GiB")));
+              testing::Contains(HasSubstr("The state of 3 replicas needs a disk of 303 GiB, but brokers-0 has 64 GiB")));
   EXPECT_THAT(obstacles({{"cluster.state", "20GiB"}}), Not(testing::Contains(HasSubstr("needs a disk"))));
   EXPECT_THAT(obstacles({{"topology.nodePools.brokers.disk.size", "1Gi"}}), ElementsAre(HasSubstr("A broker needs a disk of 2.7 GiB")));
 }
@@ -83,7 +83,7 @@ TEST(Footprint, EtcdHasAQuotaAndKeepsNothingFree) {
 TEST(Footprint, TheReplicasMustFitTheMemoryOfBrokerAndMachine) {
   const Setting limit{"cluster.resources.memory", "1920Mi"};
   EXPECT_THAT(obstacles({limit}), IsEmpty());
-  EXPECT_THAT(obstacles({limit, {"cluster.partitions", "6"}}), ElementsAre(HasSubstr("reserve 3 GiB of memory, and it has 1.9 GiB")));
+  EXPECT_THAT(obstacles({limit, {"cluster.partitions", "6"}}), ElementsAre(HasSubstr("reserve 3 GiB of memory, but it has only 1.9 GiB")));
   EXPECT_THAT(obstacles({limit, {"cluster.partitions", "6"}, {"cluster.footprint.memoryPerReplica", "64MiB"}}), IsEmpty());
   EXPECT_THAT(obstacles({{"cluster.partitions", "36"}}), ElementsAre(HasSubstr("The replicas on brokers-0 reserve 18 GiB")));
 }

@@ -170,7 +170,7 @@ TEST(DiskSpeed, TooFewIopsLowerTheCapacityAndAreNotSupported) {
   const auto objection = [](const Scenario& scenario) { return unsupported(scenario, to_world(scenario), 0).value_or(""); };
   EXPECT_EQ(
       objection(three_zones(small)),
-      "The release camunda-8.9 needs disks with 1,000 IOPS, and the premium-ssd of the pool brokers has 120. The throughput on such disks is an "
+      "The release camunda-8.9 needs disks with 1,000 IOPS, but the premium-ssd of the pool brokers has 120. The throughput on such disks is an "
       "assumption, and may be much too high.");
   EXPECT_EQ(objection(three_zones({small[0], pool("disk.size", "256Gi")})), "");
 }

@@ -91,7 +91,7 @@ TEST(LoadAnswer, DemandBeyondTheCapacityIsNotMetByAnyMethod) {
   analysis::Metrics metrics;
   load.put_into(metrics);
   EXPECT_EQ(value(metrics, "demand_met"), 0);
-  EXPECT_NE(analysis::find(metrics, "latency.p99")->method.find("more is asked for than is carried"), std::string::npos);
+  EXPECT_NE(analysis::find(metrics, "latency.p99")->method.find("the load exceeds the throughput"), std::string::npos);
 }
 
 struct Times {

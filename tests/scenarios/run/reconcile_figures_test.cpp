@@ -29,7 +29,7 @@ TEST(ReconcileCapabilities, ADisagreementInEitherDirectionRaisesOneAlarm) {
   EXPECT_THAT(disagreements(seldom, seldom), testing::IsEmpty());
   for (const auto& alarms : {disagreements(seldom, often), disagreements(often, seldom)}) {
     ASSERT_EQ(alarms.size(), 1u);
-    EXPECT_THAT(alarms.front().text, testing::HasSubstr("Simulation and solution disagree on capability."));
+    EXPECT_THAT(alarms.front().text, testing::HasSubstr("The simulation and the analytical method disagree on capability."));
   }
 }
 

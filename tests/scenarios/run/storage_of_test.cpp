@@ -53,7 +53,7 @@ TEST(StorageOf, AnUndescribedStorageIsThatOfTheLoadTestsAndSaysSo) {
   EXPECT_TRUE(assumed.is_assumed);
   EXPECT_FALSE(described.is_assumed);
   EXPECT_THAT(assumed_storage_note(read({}).value().clusters[0]).value(),
-              testing::AllOf(HasSubstr("is assumed"), HasSubstr("Elasticsearch with Optimize needs a vCPU for about every")));
+              testing::AllOf(HasSubstr("is assumed"), HasSubstr("Elasticsearch with Optimize needs about one vCPU for every")));
   EXPECT_FALSE(assumed_storage_note(read({tested_storage}).value().clusters[0]));
   EXPECT_FALSE(assumed_storage_note(read({storage("off")}).value().clusters[0]));
   EXPECT_DOUBLE_EQ(records_per_s({storage("{replicas: 3}")}), assumed.records_per_s) << "next to the brokers, its share of their machines is unknown";

@@ -50,7 +50,8 @@ TEST(VendorSupport, EtcdAsksForAnElectionTimeoutOfTenRoundTrips) {
                                                {"cluster.raft.electionTimeout", timeout},
                                                {"topology.distances", "[{between: [eu-central-1, eu-west-1], rtt: {p50: 200ms, p99: 200ms}}]"}});
   };
-  EXPECT_EQ(with("1s"), "The tuning guide of etcd-3.5 asks for an election timeout of at least 10 round trips: 2 s here, not 1 s.");
+  EXPECT_EQ(with("1s"),
+            "The tuning guide of etcd-3.5 asks for an election timeout of at least 10 round trips. That is 2 s here, but the timeout is 1 s.");
   EXPECT_EQ(with("2100ms"), "");
 }
 

@@ -70,7 +70,7 @@ std::optional<Wording> minimum_of_all(const InSyncDesign& design) {
 std::optional<Wording> fragile_offsets(const InSyncDesign& design) {
   const auto offsets = std::ranges::find_if(design.cluster.topics, &Topic::holds_offsets);
   if (offsets == design.cluster.topics.end() || offsets->tolerated() > 0) return std::nullopt;
-  return "The topic of offsets can spare no replica, so every restart of a broker stops consumer groups." +
+  return "The offsets topic needs all of its replicas, so every restart of a broker stops consumer groups." +
          as_detail(" Give it 3 replicas and min.insync.replicas=2.");
 }
 
@@ -115,7 +115,7 @@ std::optional<Wording> too_few_racks(const InSyncDesign& design) {
   if (stopped == 0 || lacks_pinning(cluster, design.places))
     return std::nullopt;  // Another alarm is about pinning.
   return fmt::format(
-             "Two racks hold {} replicas, so the loss of one takes {} of {} partitions below "
+             "The {} replicas are in only two racks. If one rack fails, {} of {} partitions fall below "
              "min.insync.replicas.",
              cluster.replication, stopped, cluster.partitions) +
          as_detail(fmt::format(" Use a third zone, or {} replicas.", 2 * design.rules.min_replicas));
@@ -136,8 +136,8 @@ std::optional<Wording> controllers_in_one_zone(const InSyncDesign& design) {
     return counts.without_controllers > 0;
   };
   if (std::ranges::none_of(design.without_zone, only_lacks_controllers)) return std::nullopt;
-  return "One zone holds the controllers' quorum, so its loss stops partitions that have enough replicas "
-         "elsewhere." +
+  return "The controllers lose their quorum if one zone fails. Then even partitions with enough replicas "
+         "elsewhere stop." +
          as_detail(" Spread the controllers over three zones.");
 }
 
@@ -149,11 +149,11 @@ std::optional<Wording> short_timers(const InSyncDesign& design) {
     return "Kafka does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 "
            "by default.";
   if (design.rules.session < 2 * design.rules.heartbeat)
-    return "One lost heartbeat fences a healthy broker, which the figures leave out." +
+    return "One lost heartbeat fences a healthy broker. The figures do not include this." +
            as_detail(" Make broker.session.timeout.ms at least twice broker.heartbeat.interval.ms.");
   if (client_rules_of(design.cluster).keep_alive.most < usual_pause)
-    return "With a request.timeout.ms below 1000, producers also give up on healthy brokers, which the "
-           "figures leave out.";
+    return "With a request.timeout.ms below 1000, producers also give up on healthy brokers. The figures do "
+           "not include this.";
   return std::nullopt;
 }
 

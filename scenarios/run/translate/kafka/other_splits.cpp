@@ -28,7 +28,7 @@ analysis::Alarm split_alarm(const Scenario& scenario, const Cluster& cluster, co
                             const std::string& finding, double margin) {
   const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(cluster.name) + ": " : "";
   const Wording words = prefix + "If the load is split evenly over the partitions (assumed), " + finding +
-                        '.' + as_hint(" Give the topics their 'throughput'.");
+                        '.' + as_hint(" Set the 'throughput' of each topic.");
   analysis::Alarm alarm = worded_alarm(analysis::Alarm::Kind::conditional, cluster.name, words, {subject});
   alarm.limits = {{"an even split", margin}};
   return alarm;
@@ -112,7 +112,7 @@ std::optional<analysis::Alarm> disks_by_split(const Scenario& scenario, const wo
   const BrokerDisk fullest = std::ranges::max(disks.all(), {}, lacking);
   const double needed = fullest.size + lacking(fullest);
   const std::string finding =
-      fmt::format("the retention needs a disk of {}, and {} has {}", analysis::size_said(needed),
+      fmt::format("the retention needs a disk of {}, but {} has {}", analysis::size_said(needed),
                   analysis::plain(fullest.name), analysis::size_said(fullest.size));
   return split_alarm(scenario, own, "disk", finding, fullest.size / needed);
 }
@@ -134,7 +134,7 @@ std::optional<analysis::Alarm> capacity_by_split(const Scenario& scenario, const
   if (std::ranges::none_of(replications, is_enough)) return std::nullopt;
   const double bytes = command_bytes_of(own);
   const std::string finding =
-      fmt::format("the cluster sustains {}, and {} are needed", analysis::carried_said(even, bytes),
+      fmt::format("the cluster sustains {}, but {} are needed", analysis::carried_said(even, bytes),
                   analysis::carried_said(needed, bytes));
   return split_alarm(scenario, own, analysis::capacity_subject, finding, even / needed);
 }
