@@ -73,16 +73,16 @@ void add_storage_of(Variants& variants, std::size_t c, std::vector<Departure>& a
     if (component.spec.name != "secondaryStorage" || component.spec.runs != Runs::process || component.spec.replicas > 1) continue;
     Scenario other = scenario;
     other.clusters[c].components[s].spec.replicas = 3;
-    all.push_back({cluster.name, "one process of the secondary storage",
-                   "Whoever reads it stops with its node, and brokers keep what they cannot export.", "three processes", "nobody sees Operate",
-                   minutes_saved(variants, other, c, "capability.monitor-in-operate.uptime")});
+    all.push_back({cluster.name, "a single node of secondary storage",
+                   "If that node fails, all readers stop, and the brokers must keep the records that they cannot export.", "three nodes",
+                   "Operate is unavailable", minutes_saved(variants, other, c, "capability.monitor-in-operate.uptime")});
   }
 }
 
 void add_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {
   const Scenario& scenario = variants.base().scenario();
   const Cluster& cluster = scenario.clusters[c];
-  const std::string partition = "some partition cannot be written";
+  const std::string partition = "a partition does not accept writes";
   const auto add = [&](std::string what, std::string sentence, std::string instead, const Scenario& other) {
     all.push_back({cluster.name, std::move(what), std::move(sentence), std::move(instead), partition,
                    minutes_saved(variants, other, c, analysis::named::uptime_all)});
@@ -95,9 +95,10 @@ void add_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {
     return other;
   };
   if (cluster.placement == Placement::round_robin && cluster.replication == 1)
-    add("one replica", "Nothing takes over from a broker that is lost: its partitions wait for it.", "three replicas on three brokers", replicated(3));
+    add("one replica", "If a broker fails, its partitions are down until it returns.", "three replicas on three brokers", replicated(3));
   if (cluster.placement == Placement::round_robin && cluster.replication == 2)
-    add("two replicas", "Both must agree, so the loss of either stops the partition: twice as often as of one replica, and for more money.",
+    add("two replicas",
+        "The quorum needs both, so losing either one stops the partition. That happens twice as often as with one replica, and costs more.",
         "three replicas", replicated(3));
   add_storage_of(variants, c, all);
   // With fewer than three replicas, the missing replicas are the problem and not the zones.
@@ -111,20 +112,19 @@ void add_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {
   if (regions.size() == 1 && zones.size() == 1)
     add("one zone", "The loss of the zone stops everything.", "three zones", in_zones(scenario, c, 3));
   else if (regions.size() == 1 && zones.size() == 2)
-    add("two zones",
-        "One of the two holds the majority of a partition's replicas, or half of them, and takes its quorum along: " + of_all + " stop with a zone.",
-        "three zones", in_zones(scenario, c, 3));
+    add("two zones", "One of the two zones holds at least half of a partition's replicas, so " + of_all + " stop if a zone fails.", "three zones",
+        in_zones(scenario, c, 3));
   else if (regions.size() == 1 && cluster.spread == Spread::node && hit > 0)
-    add("brokers kept apart by node and not by zone", "Neighbouring brokers share a zone: " + of_all + " stop with one.", "spread: zone",
+    add("brokers kept apart by node and not by zone", "Neighbouring brokers share a zone, so " + of_all + " stop if a zone fails.", "spread: zone",
         in_zones(scenario, c, zones.size()));
   else if (cluster.spread == Spread::scheduler && hit > 0 && needs_pinned_brokers(cluster, places_of(scenario.topology)))
-    add("brokers not pinned to zones", "The scheduler fills the zones in any order: in the median layout, " + of_all + " stop with one.",
+    add("brokers not pinned to zones", "The scheduler fills the zones in any order. In the median layout, " + of_all + " stop if a zone fails.",
         "spread: zone", with_layout(scenario, c, {.spread = Spread::zone}));
   else if (const std::vector<BetterLayout> better = better_layouts(scenario, c); !better.empty())
     add(std::to_string(cluster.brokers) + " brokers over " + std::to_string(zones.size()) + " zones",
-        (better.front().is_across_zones ? "The placement ignores zones: " : "They fill the zones unevenly: ") +
+        (better.front().is_across_zones ? "The placement ignores zones, so " : "They are spread unevenly, so ") +
             std::to_string(partitions_wasting_zones(scenario, c)) + " of " + counted_partitions +
-            " stop with a single zone that holds too many of their replicas.",
+            " have too many replicas in one zone and stop if it fails.",
         better.front().is_across_zones ? "placement: across-zones"
         : better.front().brokers == 0  ? "spread: zone"
                                        : std::to_string(better.front().brokers) + (better.front().spread ? " pinned brokers" : " brokers"),

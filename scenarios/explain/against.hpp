@@ -16,7 +16,7 @@ struct Departure {
   std::string what;      // For example "two replicas".
   std::string sentence;  // Why that is a disadvantage.
   std::string instead;   // What the reference has: "three replicas".
-  std::string of;        // The kind of downtime: "some partition cannot be written" or "nobody sees Operate".
+  std::string of;        // The kind of downtime: "a partition does not accept writes" or "Operate is unavailable".
   // The downtime that the reference would avoid, with everything else unchanged. Absent if it is not known.
   std::optional<double> minutes_a_year;
 };

@@ -50,17 +50,17 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   const ClientWait wait = wait_of_clients(cluster);
   const bool has_no_other_server = cluster.brokers == 1 || standalone_gateways(cluster) == 1;
   if (wait.all <= worth_a_line || has_no_other_server) return {};
-  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "its clients") +
+  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "clients") +
                             (wait.is_lower_bound ? " wait over " : " wait up to ") + analysis::time_said(seconds(wait.all));
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
-  if (all.empty()) return {"Dead server", words + "; a setting for less: none known"};
+  if (all.empty()) return {"Dead server", words + ". No known setting shortens this"};
   const ClientRemedy& remedy = all.front();
   if (remedy.wait.all == wait.all)
-    return {"Dead server", words + "; for requests to fail " + analysis::time_said(seconds(remedy.wait.requests)) + ", not " +
+    return {"Dead server", words + ". To make requests fail for " + analysis::time_said(seconds(remedy.wait.requests)) + " instead of " +
                                analysis::time_said(seconds(wait.requests)) + ", " + analysis::plain(remedy.what)};
-  const char* price = remedy.fails_more ? ", but more requests fail then" : "";
-  return {"Dead server", words + (remedy.wait.is_lower_bound ? "; for over " : "; for ") + analysis::time_said(seconds(remedy.wait.all)) + ", " +
-                             analysis::plain(remedy.what) + price};
+  const char* price = remedy.fails_more ? ". However, more requests will then fail" : "";
+  return {"Dead server", words + (remedy.wait.is_lower_bound ? ". To cut this to over " : ". To cut this to ") +
+                             analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
 }
 
 std::optional<Improvement> reconnect_proposal(const Cluster& cluster) {
@@ -73,16 +73,17 @@ analysis::AnswerLine giving_up_line(const Cluster& cluster) {
   const std::optional<Improvement> remedy = reconnect_proposal(cluster);
   if (!remedy) return {};
   const Duration after = clients::gives_up_after(client_rules_of(cluster), 0).most;
-  return {"Long outage", "clients give up for good after " + analysis::time_said(seconds(after)) + "; " + remedy->what};
+  return {"Long outage", "clients stop reconnecting after " + analysis::time_said(seconds(after)) + ". To prevent this, " + remedy->what};
 }
 
 analysis::Sheet client_settings_sheet(const Cluster& cluster) {
-  analysis::Sheet sheet{.key = "client_settings",
-                        .title = {},
-                        .method = "calculated from the library's timers: until the last client has left one dead server of three",
-                        .columns = {{"library", "library", ""}, {"options", "options", ""}, {"before", "before", "s"}, {"after", "after", "s"}},
-                        .rows = {},
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "client_settings",
+      .title = {},
+      .method = "calculated from the library's timers: the time until the last client has left a dead server, in a cluster of three",
+      .columns = {{"library", "library", ""}, {"options", "options", ""}, {"before", "before", "s"}, {"after", "after", "s"}},
+      .rows = {},
+      .notes = {}};
   const auto cell = [](Duration time) { return analysis::Cell{analysis::time_said(seconds(time)), seconds(time)}; };
   for (const ClientRemedy& one : remedies_for_clients(cluster))
     sheet.rows.push_back({{one.choice.name}, {options_value(one.choice.options)}, cell(wait_of_clients(cluster).all), cell(one.wait.all)});

@@ -54,8 +54,8 @@ std::string hardware_said(const DowntimeSplit& split) {
 
 std::string practice_said(const DowntimeSplit::Practice& practice) {
   const std::string faults = analysis::faults_called(practice.mode);
-  return (practice.is_planned ? "stop brokers half as often for " + faults : "detect and repair " + faults + " in half the time") + "; saves about " +
-         minutes_said(practice.minutes / 2) + " a year";
+  return (practice.is_planned ? "stop brokers half as often for " + faults : "detect and repair " + faults + " in half the time") +
+         ". This saves about " + minutes_said(practice.minutes / 2) + " of downtime a year";
 }
 
 }  // namespace nines::scenarios

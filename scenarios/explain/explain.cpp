@@ -32,9 +32,9 @@ using analysis::significant;
 
 std::string told(const Departure& one) {
   std::string text = static_cast<char>(std::toupper(static_cast<unsigned char>(one.what.front()))) + one.what.substr(1) + ". " + one.sentence;
-  if (one.minutes_a_year && *one.minutes_a_year <= 0) return text + " By itself, " + one.instead + " would win nothing here.";
+  if (one.minutes_a_year && *one.minutes_a_year <= 0) return text + " By itself, " + one.instead + " would not help here.";
   if (one.minutes_a_year)
-    text += " It costs " + significant(*one.minutes_a_year, 3) + " minutes a year in which " + one.of + ", against " + one.instead + '.';
+    text += " Compared with " + one.instead + ", this adds " + significant(*one.minutes_a_year, 3) + " minutes a year in which " + one.of + '.';
   return text;
 }
 
@@ -59,11 +59,13 @@ std::string division_of(const Diagnosis::Solved& solved, const world::Options& w
   const analysis::Recurring& lost = solved.why.lost;
   std::string precision = lost.off > 0 ? "± " + time(lost.off) : "exact";
   if (lost.unexamined > 0) precision += fmt::format(", up to {} more in states that were not examined", time(lost.unexamined));
-  return fmt::format("Without a quorum {} a year in {} losses of {} on average ({}); in addition {} (± {}) of {} (measured){}.", time(lost.fraction),
-                     significant(lost.per_s * seconds_a_year, 3), lost.per_s > 0 ? analysis::human_time(lost.mean_s(), 3) : "-", precision,
-                     time(solved.gaps.some().value), time(1.96 * solved.gaps.some().error),
-                     has_lockouts ? "elections, restarts and clients that are locked out" : "elections and restarts",
-                     full_disks > 0 ? ", and " + time(full_disks) + " with full disks" : "");
+  return fmt::format(
+      "Quorum losses cause {0} of downtime a year ({3}). There are {1} per year, and they last {2} on average. Another {4} (± {5}, simulated) comes "
+      "from {6}{7}.",
+      time(lost.fraction), significant(lost.per_s * seconds_a_year, 3), lost.per_s > 0 ? analysis::human_time(lost.mean_s(), 3) : "-", precision,
+      time(solved.gaps.some().value), time(1.96 * solved.gaps.some().error),
+      has_lockouts ? "elections, restarts and clients that are locked out" : "elections and restarts",
+      full_disks > 0 ? ", and " + time(full_disks) + " from full disks" : "");
 }
 
 void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& book) {
@@ -73,7 +75,7 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
   const auto add = [&](analysis::Sheet sheet) { book.sheets.emplace_back(std::move(sheet)).key += of; };
   const analysis::Metrics& metrics = evaluation.report().metrics;
   if (const auto* down = analysis::find(metrics, metric_prefix(world, c) + analysis::named::downtime); down != nullptr && down->value)
-    book.headline.push_back(fmt::format("{}{} nines: {} a year in which some partition cannot be written.", name,
+    book.headline.push_back(fmt::format("{}{} nines: {} a year in which at least one partition does not accept writes.", name,
                                         nines_text(*down->value / minutes_a_year), analysis::time_said(60 * *down->value)));
   if (solved) book.headline.push_back(division_of(*solved, world, analysis::full_disk_shares(evaluation.world(), c).some.value));
   add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
@@ -83,17 +85,18 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
   if (solved && solved->repairs_wait)
     book.notes.push_back(
         name +
-        "Repairs wait for a crew or for people's hours. The last straw, minimal cuts and what each place means are those of repairs that take " +
-        significant(solved->why.longer, 3) + " times as long and wait for nobody, which costs the same time without a quorum.");
+        "Repairs wait for a crew or for working hours. The tables of causes and of importance instead assume that repairs start at once and take " +
+        significant(solved->why.longer, 3) + " times as long. That gives the same time without a quorum.");
   if (solved && solved->sensitivity) {
     add(tornado_sheet(*solved->sensitivity, places.modes));
     add(purchase_sheet(*solved->sensitivity, places.modes));
   }
   if (auto starts = start_sheet(world, c)) add(std::move(*starts));
   if (!loss) {
-    for (const Error& why_not : loss.error()) book.notes.push_back(name + "Acknowledged commands lost: not solved; " + why_not.what + '.');
+    for (const Error& why_not : loss.error())
+      book.notes.push_back(name + "Acknowledged commands lost: cannot be computed analytically (" + why_not.what + ").");
   } else if (loss->modes.empty()) {
-    book.notes.push_back(name + "Acknowledged commands lost: no mode of this scenario empties a disk.");
+    book.notes.push_back(name + "Acknowledged commands lost: not computed, because no failure mode wipes a disk.");
   } else {
     add(data_loss_sheet(*loss, places.modes));
     for (const world::BackupRestore& restore : world.restores)
@@ -104,7 +107,7 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
 analysis::Sheet remedy_sheet(const Improvement& remedy) {
   analysis::Sheet sheet{.key = "remedy",
                         .title = "To meet the requirements: " + remedy.what,
-                        .method = "the cheapest change that was tried and with which no requirement fails",
+                        .method = "the cheapest of the changes tried that misses no requirement",
                         .columns = {{"path", "write", ""}, {"value", "as", ""}},
                         .rows = {},
                         .notes = {}};
@@ -116,14 +119,14 @@ analysis::Sheet repair_sheet(const Improvement& change) {
   analysis::Sheet sheet = remedy_sheet(change);
   sheet.key = "repair";
   sheet.title = "To make the design work: " + change.what;
-  sheet.method = "in each of up to five rounds, the cheapest change that removes the most objections";
+  sheet.method = "in each of up to five rounds, the cheapest change that fixes the most problems";
   return sheet;
 }
 
 Explained with_outcome(analysis::Book book, const Variants& variants) {
   Outcome outcome = variants.outcome();
   outcome.add(variants.base().stop(), variants.base().broken());
-  if (outcome.stop != Stop::budget) book.answer.sentences.emplace_back("The work was stopped before all changes were evaluated.");
+  if (outcome.stop != Stop::budget) book.answer.sentences.emplace_back("The run was stopped before all changes were evaluated.");
   return {.book = std::move(book), .stop = outcome.stop, .broken = std::move(outcome.broken), .under_way = {}};
 }
 
@@ -196,7 +199,7 @@ Explained against_reference(const Evaluation& evaluation, const Request& request
   Variants variants(evaluation, request);
   analysis::Book book{.title = title_of(evaluation.scenario().metadata), .headline = {}, .sheets = {}, .notes = {}};
   add_departures(variants, book);
-  if (book.sheets.empty()) book.headline.emplace_back("Nothing departs from the reference architecture.");
+  if (book.sheets.empty()) book.headline.emplace_back("The design follows the reference architecture.");
   return with_outcome(std::move(book), variants);
 }
 

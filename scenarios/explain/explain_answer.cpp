@@ -83,14 +83,14 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
 // For example ", for 53 USD a month more".
 std::string price_said(std::optional<double> per_month, const std::string& currency) {
   if (!per_month) return {};
-  if (std::fabs(*per_month) < 0.5) return ", for no more money";
+  if (std::fabs(*per_month) < 0.5) return ", at no extra cost";
   return ", for " + analysis::money_said(std::fabs(*per_month), currency) + " a month " + (*per_month > 0 ? "more" : "less");
 }
 
 std::string price_said(const Improvement& change, const std::string& currency) {
   if (change.kind != Improvement::Kind::staff) return price_said(change.per_month, currency);
-  return std::fabs(change.per_month.value_or(0)) < 0.5 ? ", for the cost of the staff"
-                                                       : price_said(change.per_month, currency) + " and the cost of the staff";
+  return std::fabs(change.per_month.value_or(0)) < 0.5 ? ", at the cost of more staff time"
+                                                       : price_said(change.per_month, currency) + " plus staff costs";
 }
 
 void add_settings(const std::vector<Setting>& settings, std::vector<analysis::AnswerLine>& lines) {
@@ -109,13 +109,13 @@ analysis::AnswerLine missing_backups_line(const analysis::ClusterFigures& figure
 std::string protection_said(const Protection& protection) {
   const SiteLoss &now = protection.now, &then = protection.then;
   const bool loses_less = then.loses_at_most_s != now.loses_at_most_s;
-  return "; then " + (loses_less ? analysis::lost_work_said(then.loses_at_most_s.value_or(0)) + ", " : "") +
+  return ". After a disaster: " + (loses_less ? analysis::lost_work_said(then.loses_at_most_s.value_or(0)) + ", " : "") +
          analysis::recovery_words(then.elsewhere_s + then.restoring_s);
 }
 
 std::string improvement_said(const Improvement& one, const std::string& currency) {
-  const std::string gain = one.saves_downtime ? "; saves " + analysis::time_said(60 * one.minutes_a_year) + " a year"
-                                              : fmt::format("; avoids {:.0f} % of the failed requests", 100 * one.failed_share);
+  const std::string gain = one.saves_downtime ? ". This saves " + analysis::time_said(60 * one.minutes_a_year) + " of downtime a year"
+                                              : fmt::format(". This avoids {:.0f} % of the failed requests", 100 * one.failed_share);
   return one.what + gain + price_said(one, currency) + (one.ranking ? ranking_suffix(*one.ranking) : "");
 }
 
@@ -126,7 +126,7 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
   if (protection != nullptr && !remedy && (best == nullptr || !best->is_protection)) {
     const bool is_instead = best != nullptr && best->excludes_protection;
     lines.push_back({"Remedy", protection->what + price_said(protection->per_month, currency) + protection_said(*protection) +
-                                   (is_instead ? "; not together with the best change" : "")});
+                                   (is_instead ? ". This cannot be combined with the best change" : "")});
     if (!is_instead) add_settings(protection->settings, lines);
   }
   const auto most_effective = std::max_element(improvements.begin(), improvements.end(),
@@ -152,7 +152,8 @@ void add_practice(const DowntimeSplit& split, const std::vector<Improvement>& im
   if (!can_propose_changes(cluster))
     lines.push_back({"Not tried", "other replicas or zones, because the cluster has several node pools or its own placement"});
   else if (!split.practice)
-    lines.push_back({"Best change", "none: more replicas or zones gain less than 5 %, let no fewer requests fail, or break a requirement"});
+    lines.push_back(
+        {"Best change", "none found. More replicas or zones would save less than 5 %, fail just as many requests, or break a requirement"});
 }
 
 // Otherwise a small change would pass for the answer to the failure that causes most of the failed requests.
@@ -174,13 +175,13 @@ void add_misses(const analysis::Report& report, analysis::ShortAnswer& answer) {
 
 void add_repair(const repair::Repair& repaired, const std::string& currency, analysis::ShortAnswer& answer) {
   answer.lines.push_back({"Repair", repaired.change.what + price_said(repaired.change, currency) +
-                                        (repaired.still_misses ? "; then the design works, but still misses a requirement" : "; then the design works")});
+                                        (repaired.still_misses ? ". The design then works, but still misses a requirement" : ". The design then works")});
   add_settings(repaired.change.settings, answer.lines);
 }
 
 void add_remedy(const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
-  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(*remedy, currency) + "; then no requirement is missed"
-                                           : "none of the changes that were tried is enough; 'nines advise' searches other designs"});
+  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(*remedy, currency) + ". The design then misses no requirement"
+                                           : "none of the changes tried is enough. Use 'nines advise' to search for other designs"});
   if (remedy) add_settings(remedy->settings, answer.lines);
 }
 
@@ -214,7 +215,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
   for (std::size_t c = 0; c < clusters; ++c) {
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
-    if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known yet: the work was stopped too early";
+    if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known, because the run was stopped too early";
     const RequestLosses losses = request_losses(evaluation, c);
     if (const auto causes = request_causes(losses); !causes.empty())
       lines.push_back({"Requests fail", "roughly from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});

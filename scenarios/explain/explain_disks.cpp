@@ -24,8 +24,8 @@ analysis::Cell number_cell(double value) { return {analysis::said(value), value}
 
 analysis::Sheet filling_sheet(const LoadStudy& study) {
   analysis::Sheet sheet{.key = "stuck_exporter",
-                        .title = "When exports stop: until the disk is full",
-                        .method = "exact at the load: the disk holds its states and all log since the stop",
+                        .title = "Time until the disk is full if exports stop",
+                        .method = "exact for this load; the disk holds the state of its replicas and all log written since exports stopped",
                         .columns = {{"broker", "fullest disk", ""},
                                     {"log", "log, MB/s", "MB/s"},
                                     {"reject", "commands rejected after", "s"},
@@ -65,7 +65,7 @@ analysis::Sheet stops_sheet(const analysis::FullDisks& full) {
 analysis::Sheet sizes_sheet(const BrokerDisks& disks, const analysis::FullDisks& full, const LoadStudy& study) {
   analysis::Sheet sheet{.key = "disk_sizes",
                         .title = "How large the disks must be",
-                        .method = "exact at the load; the downtime is that by full disks with this size",
+                        .method = "exact for this load; the downtime counts only full disks of this size",
                         .columns = {{"stop", "exports stop for", "s"},
                                     {"size", "disk, GiB", "GiB"},
                                     {"downtime", "minutes a year", "min/year"},
@@ -106,7 +106,8 @@ std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, con
   if (exporter == nullptr || exporter->fills_after >= year) return std::nullopt;
   std::string words = exporter->fills_after > 0ns ? "after " + analysis::time_said(seconds(exporter->fills_after)) + " without exports" : "as soon as exports stop";
   if (exporter->fills_after < night)
-    words += "; a night of 16 h needs " + analysis::said(std::ceil(BrokerDisks(scenario, world, cluster).size_for(night) / 0x1p30)) + " GiB";
+    words +=
+        ". To last a night (16 h), disks need " + analysis::said(std::ceil(BrokerDisks(scenario, world, cluster).size_for(night) / 0x1p30)) + " GiB";
   return analysis::AnswerLine{"Full disk", words};
 }
 
@@ -117,7 +118,7 @@ std::vector<analysis::Sheet> disk_sheets(const Scenario& scenario, const world::
   std::vector<analysis::Sheet> sheets{filling_sheet(study)};
   if (exporter->throttles_after < exporter->fills_after)
     sheets.front().notes.push_back("After " + analysis::time_said(seconds(exporter->throttles_after)) +
-                                   ", the limit of writes rejects more and more of the load.");
+                                   ", the write rate limit rejects more and more of the load.");
   if (!full.causes().empty()) sheets.push_back(stops_sheet(full));
   sheets.push_back(sizes_sheet(BrokerDisks(scenario, world, cluster), full, study));
   return sheets;

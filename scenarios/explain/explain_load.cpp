@@ -50,10 +50,10 @@ void add_calibration(const Cluster& cluster, double demand, analysis::Sheet& she
   sheet.notes.push_back("Costs: " + calibration.source + '.');
   if (!calibration.line || demand <= 0) return;
   const analysis::Prediction cores = analysis::predict(*calibration.line, demand);
-  std::string note = "By the line through them a broker is busy with " + significant(cores.value, 3) + " cores at " + significant(demand, 3) + ' ' +
-                     command_words(cluster) + " a second";
+  std::string note = "A linear fit predicts that a broker uses " + significant(cores.value, 3) + " cores at " + significant(demand, 3) + ' ' +
+                     command_words(cluster) + " per second";
   if (std::isfinite(cores.low))
-    note += ", 95 % of single measurements from " + significant(std::max(0.0, cores.low), 3) + " to " + significant(cores.high, 3);
+    note += " (95 % of measurements fall between " + significant(std::max(0.0, cores.low), 3) + " cores and " + significant(cores.high, 3) + " cores)";
   sheet.notes.push_back(note + '.');
 }
 
@@ -61,10 +61,10 @@ analysis::Sheet states_sheet(const LoadStudy& study) {
   const Cluster& cluster = study.cluster();
   const double demand = study.demand();
   analysis::Sheet sheet{.key = "capacity",
-                        .title = "What it carries: " + load_unit(cluster, command_words(cluster) + std::string(" a second")) + ", and what binds",
-                        .method = "bottleneck law, commands spread evenly over the partitions; latency in closed form, an approximation",
+                        .title = "Throughput in " + load_unit(cluster, command_words(cluster) + std::string(" per second")) + ", and its bottleneck",
+                        .method = "bottleneck analysis, with commands spread evenly over the partitions; the latency is an analytical approximation",
                         .columns = {{"state", "when", ""},
-                                    {"capacity", "carries, " + load_unit(study.cluster(), "1/s"), "1/s"},
+                                    {"capacity", "sustains, " + load_unit(study.cluster(), "1/s"), "1/s"},
                                     {"binding", "binds", ""},
                                     {"next", "then", ""},
                                     {"next_margin", "at", "1"},
@@ -76,19 +76,19 @@ analysis::Sheet states_sheet(const LoadStudy& study) {
   const LoadStudy::States states = study.states();
   for (const LoadStudy::State& state : states.all) sheet.rows.push_back(state_row(state, demand, cluster));
   if (states.catch_up_s && std::isfinite(*states.catch_up_s))
-    sheet.notes.push_back("A follower that missed " + human_time(seconds(LoadStudy::missed), 2) + " of this load is back to date after " +
+    sheet.notes.push_back("A follower that missed " + human_time(seconds(LoadStudy::missed), 2) + " of this load catches up in " +
                           human_time(*states.catch_up_s, 2) + '.');
   else if (states.catch_up_s)
-    sheet.notes.emplace_back("A follower that missed something never catches up at this load.");
+    sheet.notes.emplace_back("A follower that falls behind never catches up at this load.");
   if (demand > 0)
-    sheet.notes.push_back("Demand: " + rate(demand, cluster).text + ' ' + load_unit(cluster, command_words(cluster) + std::string(" a second")) +
-                          ". The worst of each kind is shown.");
+    sheet.notes.push_back("Demand: " + rate(demand, cluster).text + ' ' + load_unit(cluster, command_words(cluster) + std::string(" per second")) +
+                          ". The table shows the worst failure of each kind.");
   if (const double measured = most_measured_per_s(cluster); states.all.front().capacity.per_s > measured)
-    sheet.notes.push_back(measured > 0 ? "Untested above " + rate(measured, cluster).text + ' ' + load_unit(cluster, "a second") +
-                                             " with so many brokers: more is extrapolated."
+    sheet.notes.push_back(measured > 0 ? "Untested above " + rate(measured, cluster).text + ' ' + load_unit(cluster, "per second") +
+                                             " with this many brokers. Higher figures are extrapolated."
                                        : "Untested: no load test of this product is known.");
   if (study.deployment().storage.is_assumed && states.all.front().capacity.binding.resource == workload::Resource::secondary_storage)
-    sheet.notes.emplace_back("The size of the secondary storage is assumed: describe it under 'components.secondaryStorage'.");
+    sheet.notes.emplace_back("The size of the secondary storage is assumed. Describe it under 'components.secondaryStorage'.");
   if (cluster.calibration) add_calibration(cluster, demand, sheet);
   return sheet;
 }
@@ -97,7 +97,7 @@ analysis::Sheet states_sheet(const LoadStudy& study) {
 analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shares) {
   analysis::Sheet sheet{.key = "latency",
                         .title = "Latency against load",
-                        .method = "closed form, an approximation: above 80 % of the capacity it is up to a third too high",
+                        .method = "analytical approximation; above 80 % of the capacity it is up to a third too high",
                         .columns = {{"share", "of capacity", "1"},
                                     {"load", load_unit(study.cluster(), std::string(command_words(study.cluster())) + ", 1/s"), "1/s"},
                                     {"p50", "median", "s"},
@@ -116,8 +116,8 @@ analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shar
                           time(node_lost.p99_s),
                           {"", healthy.is_limited ? 1.0 : 0.0}});
     if (healthy.is_limited && sheet.notes.empty())
-      sheet.notes.push_back("From " + rate(per_s, study.cluster()).text + ' ' + load_unit(study.cluster(), "a second") +
-                            " on, back pressure rejects some commands to keep the latency this low.");
+      sheet.notes.push_back("At " + rate(per_s, study.cluster()).text + ' ' + load_unit(study.cluster(), "per second") +
+                            " or more, back pressure rejects some commands to keep the latency this low.");
   }
   return sheet;
 }
@@ -126,10 +126,10 @@ analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shar
 analysis::Sheet scale_sheet(const LoadStudy& study) {
   analysis::Sheet sheet{.key = "scale",
                         .title = "Larger machines or more of them",
-                        .method = "bottleneck law; the same placement rule, partitions in proportion to brokers",
+                        .method = "bottleneck analysis, with the same placement rule and the same number of partitions per broker",
                         .columns = {{"change", "change", ""},
                                     {"cores", "cores", "1"},
-                                    {"capacity", "carries, " + load_unit(study.cluster(), "1/s"), "1/s"},
+                                    {"capacity", "sustains, " + load_unit(study.cluster(), "1/s"), "1/s"},
                                     {"per_core", "per core, " + load_unit(study.cluster(), "1/s"), "1/s"},
                                     {"binding", "binds", ""}},
                         .rows = {},
@@ -143,7 +143,8 @@ analysis::Sheet scale_sheet(const LoadStudy& study) {
   if (const workload::SecondaryStorage& storage = study.deployment().storage; storage.records_per_s > 0)
     sheet.method += storage.is_assumed ? "; the storage grows too" : "; the same storage";
   if (!study.knows_larger_machines())
-    sheet.notes.emplace_back("Costs are fitted on a closed loop, as of one core of each broker: nothing is known of larger machines.");
+    sheet.notes.emplace_back(
+        "There is no prediction for larger machines, because the CPU costs were fitted to a closed-loop test, assuming one core per broker.");
   return sheet;
 }
 

@@ -71,17 +71,19 @@ analysis::Sheet attribution_sheet(const analysis::Attribution& answer, const std
                           {"", shared_error}});
   }
   sheet.notes.push_back(
-      "last straw: all to the last fault. minimal cuts: evenly to the faults that were needed. but for it: the saving without the mode.");
-  if (!none.empty()) sheet.notes.push_back("Without downtime: " + none + '.');
+      "'last straw' blames the last fault of an outage. 'minimal cuts' splits the blame evenly among the faults that caused it. 'but for it' is the "
+      "downtime saved if the mode never occurred.");
+  if (!none.empty()) sheet.notes.push_back("These modes cause no downtime: " + none + '.');
   if (answer.covered < 1)
-    sheet.notes.push_back("The examined cut sets explain " + fixed(100 * answer.covered, 2) + " % of the time without a quorum; shares are of that.");
+    sheet.notes.push_back("The examined cut sets explain " + fixed(100 * answer.covered, 2) +
+                          " % of the time without a quorum. The shares refer to that part.");
   return sheet;
 }
 
 analysis::Sheet tornado_sheet(const analysis::Sensitivity& answer, const std::vector<std::string>& modes) {
   analysis::Sheet sheet{.key = "tornado",
-                        .title = "What the answer depends on: each rate and duration at the catalogue's bounds, one at a time",
-                        .method = "quorum solved anew for each, gaps scaled with the rate",
+                        .title = "Sensitivity: each rate and duration is set to the catalogue's bounds, one at a time",
+                        .method = "quorum losses are recomputed for each row, and failover time is scaled with the rate",
                         .columns = {{"mode", "mode", ""},
                                     {"of", "of", ""},
                                     {"low_factor", "from ×", "1"},
@@ -103,14 +105,14 @@ analysis::Sheet tornado_sheet(const analysis::Sensitivity& answer, const std::ve
                           {nines_text(swing.at_low), nines_of(swing.at_low)},
                           {nines_text(swing.at_high), nines_of(swing.at_high)}});
   }
-  if (answer.left_out > 0) sheet.notes.push_back("Not moved, to save time: the " + std::to_string(answer.left_out) + " modes with the least to win.");
-  if (sheet.rows.empty()) sheet.notes.emplace_back("No mode has bounds that move the answer.");
+  if (answer.left_out > 0) sheet.notes.push_back("To save time, the " + std::to_string(answer.left_out) + " least important modes were not varied.");
+  if (sheet.rows.empty()) sheet.notes.emplace_back("No failure mode changes the result within its bounds.");
   return sheet;
 }
 
 analysis::Sheet purchase_sheet(const analysis::Sensitivity& answer, const std::vector<std::string>& modes) {
   analysis::Sheet sheet{.key = "half_nine",
-                        .title = "What would buy the next half nine: to " + significant(answer.aim * minutes_a_year, 3) + " min/year",
+                        .title = "How to gain another half nine, which means " + significant(answer.aim * minutes_a_year, 3) + " min/year",
                         .method = "exact, by bisection on the rate",
                         .columns = {{"modes", "modes", ""}, {"rate_factor", "rate ×", "1"}},
                         .rows = {},
@@ -122,15 +124,15 @@ analysis::Sheet purchase_sheet(const analysis::Sensitivity& answer, const std::v
     sheet.rows.push_back({{names, {}}, number(purchase.factor)});
   }
   if (!answer.single)
-    sheet.notes.push_back("No single mode is enough, even if it never happened" +
-                          std::string(answer.purchases.empty() ? ", nor any few of them together." : "."));
+    sheet.notes.push_back("Eliminating a single failure mode is not enough" +
+                          std::string(answer.purchases.empty() ? ", and neither is eliminating a few together." : "."));
   return sheet;
 }
 
 analysis::Sheet data_loss_sheet(const analysis::DataLoss& answer, const std::vector<std::string>& modes) {
   analysis::Sheet sheet{.key = "data_loss",
-                        .title = "Acknowledged commands lost: no replica keeps them, or people restore a backup",
-                        .method = answer.lost.unexamined > 0 ? "at least; not every state was examined"
+                        .title = "Acknowledged commands lost: no replica keeps them, or operators restore a backup",
+                        .method = answer.lost.unexamined > 0 ? "lower bound, because not every state was examined"
                                                              : std::string(answer.is_sharp() ? "exact to 1 %" : "approximated") +
                                                                    "; a disk is empty until its broker is back and has been sent the data",
                         .columns = {{"modes", "by", ""},
@@ -148,8 +150,9 @@ analysis::Sheet data_loss_sheet(const analysis::DataLoss& answer, const std::vec
                         {chance > 0 && chance < 0.001 ? analysis::one_in(chance) : significant(100 * chance, 3) + " %", chance},
                         {analysis::human_time(answer.reseed_s, 3), answer.reseed_s}});
   sheet.notes.emplace_back(
-      "Not in it: acknowledgement before the flush, the last writes before a forced failover or a forced last replica. "
-      "data_loss.per_year allows for them.");
+      "This table excludes writes that were acknowledged but not flushed, and the last writes before a forced failover or a recovery from the last "
+      "replica. "
+      "data_loss.per_year includes them.");
   return sheet;
 }
 
@@ -157,8 +160,8 @@ analysis::Sheet backup_sheet(const world::BackupRestore& backup, const analysis:
   const double takes_s = restoring_takes_s(backup);
   const auto time = [](double s) { return analysis::Cell{analysis::human_time(s, 3), s}; };
   analysis::Sheet sheet{.key = "backup",
-                        .title = "Going back to a backup when data are lost",
-                        .method = "exact; data are lost at any moment between two backups, and the steps follow each other",
+                        .title = "Restoring a backup after data loss",
+                        .method = "exact; the loss can happen at any time between two backups, and the steps run one after the other",
                         .columns = {{"every", "backups every", "s"},
                                     {"lost", "lost on average", "s"},
                                     {"most_lost", "at most", "s"},
@@ -170,22 +173,24 @@ analysis::Sheet backup_sheet(const world::BackupRestore& backup, const analysis:
   sheet.rows.push_back({time(seconds(backup.every)), time(seconds(backup.takes + backup.every / 2)), time(seconds(backup.takes + backup.every)),
                         time(takes_s), number(loss.lost.per_s * takes_s * minutes_a_year)});
   sheet.notes.emplace_back(
-      "The steps: detection, decision in the hours of operations.coverage, download, start (operations.backup); machines that have to be repaired "
-      "first come on top. The minutes are part of the downtime above.");
+      "The steps are detection, decision (during the hours of operations.coverage), download and start. They are set in operations.backup. Any "
+      "repair of machines adds to this time. The downtime above already includes these minutes.");
   return sheet;
 }
 
 analysis::Sheet capability_sheet(const world::Options& world, const std::vector<std::optional<analysis::CapabilityAnswer>>& answers) {
-  analysis::Sheet sheet{.key = "capabilities",
-                        .title = "What users can do",
-                        .method = "components and partitions exact, elections measured; a process that moves to another machine fault by fault",
-                        .columns = {{"capability", "capability", ""},
-                                    {"uptime", "uptime", "1"},
-                                    {"minutes_per_year", "down min/year", "min/year"},
-                                    {"causes", "would be won without", ""}},
-                        .rows = {},
-                        .shown = 30,
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "capabilities",
+      .title = "What users can do",
+      .method =
+          "components and partitions exact, elections simulated; the move of a process to another machine is computed for each fault separately",
+      .columns = {{"capability", "capability", ""},
+                  {"uptime", "uptime", "1"},
+                  {"minutes_per_year", "down min/year", "min/year"},
+                  {"causes", "saved without", ""}},
+      .rows = {},
+      .shown = 30,
+      .notes = {}};
   for (std::size_t c = 0; c < answers.size(); ++c) {
     if (!answers[c]) continue;
     const double up = analysis::uptime_of(answers[c]->fraction());
@@ -195,13 +200,13 @@ analysis::Sheet capability_sheet(const world::Options& world, const std::vector<
                           {analysis::three_of(answers[c]->causes), {}}});
   }
   if (sheet.rows.size() < answers.size())
-    sheet.notes.push_back("Some capabilities are not solved: " + unsolved_capability(world) + ". Simulate them.");
+    sheet.notes.push_back("Some capabilities cannot be computed analytically: " + unsolved_capability(world) + ". Simulate them.");
   return sheet;
 }
 
 analysis::Sheet departures_sheet(const std::vector<Departure>& departures) {
   analysis::Sheet sheet{.key = "reference",
-                        .title = "Against the reference architecture",
+                        .title = "Compared with the reference architecture",
                         .method = "the downtime of the design minus its downtime with the one change",
                         .columns = {{"what", "here", ""},
                                     {"instead", "reference", ""},
@@ -249,7 +254,7 @@ analysis::Sheet protection_sheet(const Protection& protection, const std::string
   };
   analysis::Sheet sheet{.key = "protection",
                         .title = {},
-                        .method = "exact; the first columns are those of today, the others those with the change",
+                        .method = "exact; the first columns show the current design, and the others show the design with the change",
                         .columns = {{"site", "lost", ""},
                                     {"per_year", "times/year", "1/year"},
                                     {"loses_s", "data lost", "s"},
@@ -278,7 +283,7 @@ analysis::Sheet protection_sheet(const Protection& protection, const std::string
 analysis::Sheet counted_causes_sheet(const analysis::Metrics& shares) {
   analysis::Sheet sheet{.key = "attribution",
                         .title = "Downtime by failure mode",
-                        .method = "simulated; each outage counts for the fault that came last",
+                        .method = "simulated; each outage is attributed to its last fault",
                         .columns = {{"mode", "mode", ""}, {"trigger", "last straw", "1"}, {"limits", "95 %", ""}, {"outages", "outages", ""}},
                         .rows = {},
                         .shown = 5,

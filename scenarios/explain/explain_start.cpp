@@ -46,14 +46,14 @@ std::vector<std::string> start_notes(const world::Options& world, std::size_t cl
     return {fmt::format("After a crash, a broker reads the last segment of each replica ('inSync.segment'), which takes {} each.",
                         time(world.clusters[cluster].start.scan_s))};
   if (const world::StartOptions& start = world.clusters[cluster].start; start.costs.is_sealed())
-    notes.push_back(fmt::format("Each start includes the time until people have unsealed the process: {}, or {} after a planned stop (assumed).{}",
+    notes.push_back(fmt::format("Each start includes the time until operators have unsealed the process: {}, or {} after a planned stop (assumed).{}",
                                 time(steps.sealed_s), time(seconds(start.costs.unseal)),
-                                start.key_holders.always() ? "" : " The wait for working hours comes on top."));
+                                start.key_holders.always() ? "" : " Any wait for working hours adds to this."));
   if (steps.snapshot_s > 0)
     notes.push_back(fmt::format("A snapshot is taken every {}. A broker that has missed one receives the state of all its replicas, which takes {}.",
                                 time(steps.period_s), time(steps.snapshot_s)));
   if (steps.replay_s > 0)
-    notes.push_back(fmt::format("After a stop that takes the quorum, leaders first replay the log since their last snapshot: up to {}.", time(steps.replay_s)));
+    notes.push_back(fmt::format("After a quorum loss, leaders first replay the log since their last snapshot, which takes up to {}.", time(steps.replay_s)));
   return notes;
 }
 
@@ -64,7 +64,7 @@ std::optional<analysis::Sheet> start_sheet(const world::Options& world, std::siz
   failure::Site site = world::site_of(world);
   site.starts = world::start_table_of(world, site);
   analysis::Sheet sheet{.key = "starts",
-                        .title = "How long a broker needs after a stop, until its replicas count again",
+                        .title = "How long a restarted broker needs until its replicas count towards the quorum",
                         .method = "exact means for the slowest broker; the costs of the steps are measured roughly or assumed",
                         .columns = {{"fault", "after", ""},
                                     {"stop", "stop", "s"},

@@ -36,7 +36,7 @@ const char* word(Scope scope) {
     case Scope::region_pair: return "link between regions";
     case Scope::cluster: return "cluster";
     case Scope::component: return "process";
-    case Scope::external: return "service of others";
+    case Scope::external: return "external service";
     case Scope::backbone: return "backbone";
     case Scope::broker_pair: break;
   }
@@ -161,16 +161,15 @@ void add_cuts(const world::Options& options, const analysis::Model& model, const
   std::stable_sort(sorted.begin(), sorted.end(), [&](const Pattern& a, const Pattern& b) {
     return numbers == Numbers::with ? a.probability > b.probability : a.example.size() < b.example.size();
   });
-  analysis::Sheet sheet{
-      .key = "cut_sets" + of,
-      .title = "What must fail together: minimal cut sets of up to three places; of one place they are single points of failure",
-      .method = numbers == Numbers::with
-                    ? "all sets enumerated; each one's share of time is the product of its unavailabilities, exact; overlaps count in each"
-                    : "all sets enumerated; no probabilities, see the note",
-      .columns = {{"what", "places", ""}, {"order", "order", "1"}, {"sets", "sets", "1"}},
-      .rows = {},
-      .shown = 8,
-      .notes = {}};
+  analysis::Sheet sheet{.key = "cut_sets" + of,
+                        .title = "What must fail together: minimal cut sets of up to three places (a set of one is a single point of failure)",
+                        .method = numbers == Numbers::with ? "all sets enumerated; a set's share of time is the exact product of its "
+                                                             "unavailabilities, and overlapping sets are each counted in full"
+                                                           : "all sets enumerated; no probabilities, see the note",
+                        .columns = {{"what", "places", ""}, {"order", "order", "1"}, {"sets", "sets", "1"}},
+                        .rows = {},
+                        .shown = 8,
+                        .notes = {}};
   if (numbers == Numbers::with) sheet.columns.push_back({"minutes", "min/year", "min/year"});
   std::size_t single = 0;
   for (const Pattern& pattern : sorted) {
@@ -182,7 +181,8 @@ void add_cuts(const world::Options& options, const analysis::Model& model, const
   sheet.notes.push_back(single == 0 ? std::string("No single point of failure.")
                                     : std::to_string(single) + (single == 1 ? " single point of failure." : " single points of failure."));
   if (larger > 0) sheet.notes.push_back(analysis::counted(larger, "larger sets") + " are not shown.");
-  if (!cuts.complete) sheet.notes.push_back("Sets of more than " + std::to_string(cuts.order) + " places were not all looked for, to save time.");
+  if (!cuts.complete)
+    sheet.notes.push_back("To save time, the search for sets of more than " + std::to_string(cuts.order) + " places was cut short.");
   book.sheets.push_back(std::move(sheet));
 }
 
@@ -190,8 +190,8 @@ void add_importance(const world::Options& options, const analysis::Model& model,
   const failure::Site site = world::site_of(options);
   analysis::Sheet sheet{
       .key = "importance" + of,
-      .title = "What each place means: the unavailability when it never fails, or has failed",
-      .method = "exact, three solutions a place; Fussell-Vesely: 1 - U(never down)/U; achievement: U(down)/U; reduction: U/U(never down)",
+      .title = "Importance of each place: the unavailability if it never fails, and if it has failed",
+      .method = "exact, computed three times per place; Fussell-Vesely: 1 - U(never down)/U; achievement: U(down)/U; reduction: U/U(never down)",
       .columns = {{"place", "place", ""},
                   {"alike", "alike", "1"},
                   {"unavailability", "down", "1"},
@@ -217,8 +217,7 @@ void add_importance(const world::Options& options, const analysis::Model& model,
                           number(one.importance.reduction)});
   }
   if (taken)
-    sheet.notes.emplace_back(
-        "To save time one place of each shape (scope, unavailability, brokers, replicas) was solved, and the others were taken for alike.");
+    sheet.notes.emplace_back("To save time, places with the same scope, unavailability, brokers and replicas are assumed to be equally important.");
   if (!sheet.rows.empty()) book.sheets.push_back(std::move(sheet));
 }
 
@@ -235,7 +234,7 @@ void add_survival(const world::Options& options, std::size_t cluster, const std:
   const std::string counted = analysis::counted(static_cast<std::uint64_t>(partitions), "partitions") + " of " + options.clusters[cluster].name;
   analysis::Sheet matrix{.key = "survival" + of,
                          .title = "What survives: " + counted + " after the loss of",
-                         .method = "counted from the placement, leaders at their primaries",
+                         .method = "counted from the placement, with each leader on its preferred broker",
                          .columns = {{"lose", "lose", ""},
                                      {"which", "which", ""},
                                      {"no_quorum", "no quorum", "partitions"},
@@ -253,18 +252,20 @@ void add_survival(const world::Options& options, std::size_t cluster, const std:
   }
   book.sheets.push_back(std::move(matrix));
 
-  analysis::Sheet blast{.key = "blast_radius" + of,
-                        .title = "Blast radius: " + counted + " hit by one fault of",
-                        .method = "counted from the placement, over all places that the mode may hit; worst by partitions without a quorum",
-                        .columns = {{"mode", "mode", ""},
-                                    {"places", "places", "1"},
-                                    {"no_quorum", "no quorum", "partitions"},
-                                    {"leader_moves", "leader moves or is paused", "partitions"},
-                                    {"degraded", "another replica hit", "partitions"},
-                                    {"worst", "worst", "partitions"}},
-                        .rows = {},
-                        .shown = 3,
-                        .notes = {}};
+  analysis::Sheet blast{
+      .key = "blast_radius" + of,
+      .title = "Blast radius: " + counted + " hit by one fault of",
+      .method =
+          "counted from the placement, over all places that the mode may hit; the worst case is the one with the most partitions without a quorum",
+      .columns = {{"mode", "mode", ""},
+                  {"places", "places", "1"},
+                  {"no_quorum", "no quorum", "partitions"},
+                  {"leader_moves", "leader moves or is paused", "partitions"},
+                  {"degraded", "another replica hit", "partitions"},
+                  {"worst", "worst", "partitions"}},
+      .rows = {},
+      .shown = 3,
+      .notes = {}};
   const std::vector<analysis::BlastRadius> radius = analysis::blast_radius_of(options, cluster);
   std::vector<std::size_t> order;
   for (std::size_t m = 0; m < radius.size(); ++m)

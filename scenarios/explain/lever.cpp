@@ -68,11 +68,11 @@ std::vector<Lever> possible_levers(const Variants& variants, std::size_t cluster
 
 std::string lever_said(const Lever& lever, const Scenario& scenario) {
   const std::string& currency = scenario.costs.currency;
-  std::string words = lever.change.what + "; that avoids about " + analysis::time_said(lever.saved * seconds(year)) + " of failed requests a year";
+  std::string words = lever.change.what + ". This avoids about " + analysis::time_said(lever.saved * seconds(year)) + " of failed requests a year";
   if (const std::optional<double> hourly = hourly_cost_of(scenario); hourly && scenario.prices)
     words += ", worth " + analysis::rough_money_said(*hourly * hours_in_a_year * lever.saved, currency);
   if (lever.price >= 1) return words + ", and costs " + analysis::money_said(lever.price, currency) + " a year";
-  return words + (lever.needs_people() ? "; the people's work is not priced" : scenario.prices ? ", and adds nothing to the bill" : "");
+  return words + (lever.needs_people() ? " (staff cost not included)" : scenario.prices ? ", and adds nothing to the bill" : "");
 }
 
 // Such a program may fail with the brokers' machine, and then still stop the requests that more replicas seem to save.

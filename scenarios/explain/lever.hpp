@@ -13,7 +13,7 @@ namespace nines::scenarios {
 
 struct LargestLever {
   std::string what{};     // Empty if no change gains 5 %.
-  std::string words{};    // "keep people on call around the clock; that avoids about 4.4 h of failed requests a year, ..."
+  std::string words{};    // "keep operators on call around the clock. This avoids about 4.4 h of failed requests a year, ..."
   std::string changes{};  // Values for --set, one in each line.
   double saved = 0;       // The share of all requests that no longer fail.
 };

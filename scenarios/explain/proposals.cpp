@@ -77,7 +77,7 @@ class Changes {
 
   void add_pod_settings() {
     if (updates_too_fast(scenario_, world_, index_))
-      add(say("let updates wait until each {broker} has joined"), {of_cluster("start.readyWhen", "joined"), of_cluster("start.readyAfter", "30s")});
+      add(say("make updates wait until each {broker} has joined"), {of_cluster("start.readyWhen", "joined"), of_cluster("start.readyAfter", "30s")});
     if (!lacks_volumes(scenario_, cluster_)) return;
     std::vector<Setting> settings;
     for (const NodePool& pool : scenario_.topology.pools)
@@ -88,7 +88,7 @@ class Changes {
   void add_tokens() {
     if (!uses_tokens(cluster_)) return;
     if (product_of(cluster_).token_lifetime < 30min)
-      add("let tokens last 1 h, so that they outlast most outages of the identity provider", {of_cluster("client.tokenLifetime", "1h")});
+      add("make tokens valid for 1 h, so that they outlast most outages of the identity provider", {of_cluster("client.tokenLifetime", "1h")});
     for (const Component& one : cluster_.components)
       if (one.spec.name == provider_name && !one.of_management && one.spec.runs == Runs::process && one.spec.replicas == 1)
         add("run a second identity provider, because commands need its tokens", {of_cluster("components.identityProvider.replicas", "2")});
@@ -101,7 +101,7 @@ class Changes {
     const Duration shorter = std::chrono::duration_cast<std::chrono::milliseconds>(profile.election_timeout / 2);
     if (shorter < 1s || shorter < heartbeats * profile.heartbeat || seconds(shorter) < least_election_timeout(cluster_, world_, index_).seconds)
       return;
-    add("detect a lost leader in half the time (test that under load first)", {of_cluster("raft.electionTimeout", fmt::format("{}ms", shorter / 1ms))});
+    add("halve the election timeout (test this under load first)", {of_cluster("raft.electionTimeout", fmt::format("{}ms", shorter / 1ms))});
     all_.back().kind = Improvement::Kind::timer;
   }
 
@@ -111,7 +111,7 @@ class Changes {
     if (cluster_.replication > 2 && rules.acks == world::Acks::all && rules.min_replicas >= cluster_.replication)
       add("lower min.insync.replicas, so that a broker can stop", {of_cluster("inSync.minReplicas", std::to_string(cluster_.replication - 1))});
     if (rules.session / 2 < shortest_session) return;
-    add("fence a silent broker in half the time (test that under load first)",
+    add("fence an unresponsive broker in half the time (test this under load first)",
         {of_cluster("inSync.session", fmt::format("{}ms", rules.session / 2ms)),
          of_cluster("inSync.heartbeat", fmt::format("{}ms", std::max<std::int64_t>(1, rules.heartbeat / 2ms)))});
     all_.back().kind = Improvement::Kind::timer;
@@ -152,7 +152,7 @@ class Changes {
   void add_zones() {
     if (regions_.size() != 1 || cluster_.replication < 3) return;
     if (zones_.size() >= 3) {
-      if (cluster_.spread == Spread::node) add(say("keep the replicas of a {partition} apart by zone"), {of_cluster("spread", "zone")});
+      if (cluster_.spread == Spread::node) add(say("spread the replicas of each {partition} across zones"), {of_cluster("spread", "zone")});
       return;
     }
     const std::string& region = *regions_.begin();
@@ -211,7 +211,7 @@ class Changes {
     }
     std::vector<Setting> settings{{.path = "topology.regions", .value = listed(regions)}, of_pool("zones", listed(zones))};
     spread(3, settings);
-    add(say("spread the {broker}s over three regions (with ") + *second + " and " + *third + "), which makes commands slower", std::move(settings));
+    add(say("spread the {broker}s over three regions (with ") + *second + " and " + *third + "), which increases latency", std::move(settings));
   }
 
   const Scenario& scenario_;
@@ -230,7 +230,7 @@ class Changes {
 std::optional<Improvement> on_call_proposal(const Scenario& scenario) {
   const std::string always = Operations{}.coverage;
   if (!scenario.operations || scenario.operations->coverage == always) return std::nullopt;
-  return Improvement{.what = "keep people on call around the clock", .settings = {{"operations.coverage", always}}, .kind = Improvement::Kind::staff};
+  return Improvement{.what = "keep operators on call around the clock", .settings = {{"operations.coverage", always}}, .kind = Improvement::Kind::staff};
 }
 
 bool can_propose_changes(const Cluster& cluster) { return cluster.pools.size() == 1 && cluster.placement == Placement::round_robin; }

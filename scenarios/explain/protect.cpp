@@ -16,7 +16,7 @@ std::optional<Protection> protection_of(const Variants& variants, std::size_t cl
     protection.settings.push_back({"operations.backup", "{every: 24h}"});
   }
   if (!scenario.operations || !scenario.operations->standby) {
-    protection.what += protection.what.empty() ? "plan how to start in another region" : ", and plan how to start there";
+    protection.what += protection.what.empty() ? "prepare a recovery plan for another region" : ", and prepare a recovery plan";
     protection.settings.push_back({"operations.standby", "{}"});
   }
   if (protection.settings.empty()) return std::nullopt;

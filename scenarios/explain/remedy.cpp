@@ -71,7 +71,7 @@ Steps procedure_steps(const Scenario& scenario, const analysis::Subject::Cluster
   Steps all;
   if (cluster.regions.size() == 2 && !now.failover) all.push_back({.what = "prepare a failover", .settings = {{"operations.failover", "{}"}}});
   if (cluster.regions.size() > 1) return all;
-  if (!now.standby && !has_own_sites(scenario)) all.push_back({.what = "plan how to start " + place, .settings = {{"operations.standby", "{}"}}});
+  if (!now.standby && !has_own_sites(scenario)) all.push_back({.what = "prepare to recover " + place, .settings = {{"operations.standby", "{}"}}});
   for (const auto& [kind, word] : {std::pair{Standby::Kind::warm, "warm"}, {Standby::Kind::hot, "hot"}})
     if (!now.standby || now.standby->kind < kind)
       all.push_back({.what = fmt::format("keep a {} standby {}", word, place), .settings = {{"operations.standby.kind", word}}});

@@ -200,7 +200,7 @@ std::string key_label(const std::string& path) {
       {"costs.convertTo", "Currency"},
       {"expect", "Requirements"},
       {"operations.coverage", "Hours on call"},
-      {"topology.clients", "Place of the clients"},
+      {"topology.clients", "Location of the clients"},
       {"topology.distances", "List of all round trips"}};
   if (const auto own = labels.find(path); own != labels.end()) return own->second;
   for (const std::string section : {"topology.nodePools.", "cluster.topics.", "clusters.", "faults.",

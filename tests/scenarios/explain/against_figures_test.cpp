@@ -23,7 +23,7 @@ TEST(Against, TwoReplicasStopWithEither) {
   ASSERT_NE(trap, nullptr);
   EXPECT_GT(*trap->minutes_a_year, 100);
   EXPECT_EQ(trap->instead, "three replicas");
-  EXPECT_NE(trap->sentence.find("Both must agree"), std::string::npos);
+  EXPECT_NE(trap->sentence.find("The quorum needs both"), std::string::npos);
 }
 
 TEST(Against, OfTwoZonesOneTakesTheQuorumAlong) {
@@ -61,7 +61,7 @@ TEST(Against, BrokersThatFillZonesUnevenlyCostMinutes) {
 
 TEST(Against, AStorageOfOneProcessIsPricedByWhatUsersDoNotSee) {
   const auto all = departures_of(library("camunda-three-zones", {{"cluster.components", "{secondaryStorage: {replicas: 1}}"}}));
-  const Departure* single = find(all, "one process of the secondary storage");
+  const Departure* single = find(all, "a single node of secondary storage");
   ASSERT_NE(single, nullptr);
   EXPECT_GT(*single->minutes_a_year, 10);
 }
