@@ -99,14 +99,15 @@ std::string Adaptive::why(const analysis::Allocation& last, bool nothing_to_gain
   const auto waiting = static_cast<std::uint64_t>(
       std::count_if(candidates_.begin(), candidates_.end(), [](const Candidate& candidate) { return candidate.contender.open; }));
   std::vector<std::string> open;
-  if (last.open_pairs > 0) open.push_back(analysis::counted(last.open_pairs, "pairs") + " of points are not distinguishable");
-  if (waiting > 0) open.push_back("expectations of " + analysis::counted(waiting, "points") + " are undecided");
-  if (last.close_pairs > 0) open.push_back(analysis::counted(last.close_pairs, "pairs") + " of points are too close for the replications of a point");
+  if (last.open_pairs > 0) open.push_back(analysis::counted(last.open_pairs, "pairs") + " of designs cannot be told apart");
+  if (waiting > 0) open.push_back("expectations of " + analysis::counted(waiting, "designs") + " are undecided");
+  if (last.close_pairs > 0)
+    open.push_back(analysis::counted(last.close_pairs, "pairs") + " of designs are too close to separate within the replications allowed per design");
   std::string left;
   for (const std::string& one : open) left += (left.empty() ? "" : "; ") + one;
   if (!nothing_to_gain) return "the budget of " + analysis::grouped(budget_) + " replications is spent" + (left.empty() ? "" : ": " + left);
-  if (left.empty()) return "front and expectations are decided";
-  return "all that replications decide is decided: " + left;
+  if (left.empty()) return "the Pareto frontier and the expectations are decided";
+  return "more replications would not help: " + left;
 }
 
 std::vector<Unit> Adaptive::next() {
@@ -149,7 +150,7 @@ std::vector<Unit> Adaptive::next() {
     candidate.contender.replications = std::min(candidate.most, (to + block - 1) / block * block);
     spent_ += candidate.contender.replications - from;
   }
-  if (units.empty()) why_ = "no point is a candidate";
+  if (units.empty()) why_ = "no design is a candidate";
   return units;
 }
 

@@ -235,7 +235,7 @@ std::optional<std::vector<Row>> unfinished_rows(const Points& points, const Surv
     if (unit.count == 0 || !survey.points[static_cast<std::size_t>(unit.point)].is_restless) return std::nullopt;
     const auto point = points.at(unit.point);
     const std::string why = unrest_of(point->world, point->scenario.simulation.seed).value_or(Unrest{}).sentence();
-    const Wording words = why + as_detail(" Time was up before it was simulated.");
+    const Wording words = why + as_detail(" The time limit was reached before it was simulated.");
     rows.push_back(row_without_figures(unit.point, *point, worded_alarm(analysis::Alarm::Kind::unstable, {}, words)));
   }
   return rows;

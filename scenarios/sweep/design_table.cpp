@@ -75,7 +75,7 @@ std::optional<SortOrder> sort_order(std::string name, const Space& space) {
 // The alarm that decides a verdict, if it says more: " (unstable)".
 std::string alarm_suffix(const Row& row) {
   using Kind = analysis::Alarm::Kind;
-  for (const auto& [kind, word] : {std::pair{Kind::unstable, " (unstable)"}, {Kind::unsolved, " (not solved)"}, {Kind::too_small, " (too small)"}})
+  for (const auto& [kind, word] : {std::pair{Kind::unstable, " (unstable)"}, {Kind::unsolved, " (not computed)"}, {Kind::too_small, " (too small)"}})
     if (std::ranges::find(row.alarms, kind, &analysis::Alarm::kind) != row.alarms.end()) return word;
   return {};
 }
@@ -332,12 +332,11 @@ class DesignTable {
       return std::ranges::any_of(lines_, [&](const Line& line) { return (line.choice + line.scores.front()).find(part) != std::string::npos; });
     };
     std::vector<std::string>& notes = table.notes;
-    if (choice_.metrics.empty()) notes.emplace_back("Each failure has the share of the requests that fail, and for how long.");
+    if (choice_.metrics.empty()) notes.emplace_back("The failure columns show what share of requests fails, and for how long.");
     if (!equal_.empty()) notes.push_back(fmt::format("The same in all rows. {}.", fmt::join(equal_, ". ")));
-    if (has_mark("shortlist"))
-      notes.emplace_back("Shortlist: it is not ruled out, and no other design is as good in every figure and better in one.");
-    if (has_mark("!")) notes.emplace_back("! It has an alarm: --section point_alarms lists them.");
-    if (has_mark("undecided")) notes.emplace_back("Undecided: the 95 % interval neither meets nor misses an expectation.");
+    if (has_mark("shortlist")) notes.emplace_back("Shortlist: the valid, Pareto-optimal designs.");
+    if (has_mark("!")) notes.emplace_back("! marks a design with an alarm. To list the alarms, use --section point_alarms.");
+    if (has_mark("undecided")) notes.emplace_back("Undecided: the limit of an expectation lies within the 95 % interval.");
     if (!missing_.empty())
       notes.push_back(fmt::format("No figures for {}. Some need a simulation, or a line under 'expect:'.", analysis::listed(missing_)));
     std::vector<std::string> facts;
@@ -349,13 +348,15 @@ class DesignTable {
     std::ranges::transform(std::span(lines_).first(points.size()), points.begin(), &Line::point);
     for (std::string& sentence : chosen_regions_said(space_, points)) facts.push_back(std::move(sentence));
     if (has_clusters_)
-      facts.push_back(cluster_.empty() ? "The availability is that of all clusters at once, and each other figure that of the worst cluster."
-                                       : "Figures are those of cluster " + cluster_ + '.');
+      facts.push_back(cluster_.empty()
+                          ? "The availability counts the time in which all clusters are up. All other figures refer to the worst cluster."
+                          : "The figures refer to cluster " + cluster_ + '.');
     const auto widest = std::max_element(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.error < b.error; });
     std::vector<std::string> errors = uncertain_;
     if (widest != lines_.end() && widest->error > 0) errors.insert(errors.begin(), "Downtime " + error_words(widest->error));
     if (!errors.empty())
-      facts.push_back(fmt::format("{}. Widest 95 % intervals: {}.", overview_.replications() == 0 ? "Solved" : "Simulated", fmt::join(errors, ", ")));
+      facts.push_back(fmt::format("{}. Widest 95 % intervals: {}.", overview_.replications() == 0 ? "Computed analytically" : "Simulated",
+                                  fmt::join(errors, ", ")));
     if (!facts.empty()) notes.push_back(fmt::format("{}", fmt::join(facts, " ")));
   }
 

@@ -292,14 +292,14 @@ struct Journal::State {
     } else if (scan.error() == 0 && size >= magic.size() && !starts) {
       return fail(Place{}, path + " is not a journal of nines");
     } else if (scan.error() == 0 && size >= magic.size() + head_bytes + identities.front().size()) {
-      return fail(Place{}, path + " is damaged at its beginning: what it holds cannot be told from another sweep's");
+      return fail(Place{}, path + " has a damaged header, so nines cannot tell which sweep it belongs to");
     }
     if (scan.error() != 0) return cannot("read " + path, scan.error());
     if (scan.passed_over() > 0)
-      damage.push_back(path + ": " + std::to_string(scan.passed_over()) + " records were damaged; what they held counts as not done");
+      damage.push_back(path + ": " + std::to_string(scan.passed_over()) + " records were damaged, so their work counts as not done");
     if (scan.end() < size)
       damage.push_back(path + ": the last " + std::to_string(size - scan.end()) +
-                       " bytes are no whole record: cut short, damaged, or still being written; what they held counts as not done");
+                       " bytes are not a complete record (truncated, damaged or still being written), so their work counts as not done");
     sorted = false;
     return scan.end();
   }
@@ -345,7 +345,7 @@ Result<Journal> Journal::open(const std::string& folder, const std::string& name
                               const std::function<bool(std::string_view)>& passes_over, const SameSweep& same) {
   std::error_code error;
   fs::create_directory(folder, error);
-  if (error) return fail(Place{}, "cannot make the folder " + folder + ": " + error.message());
+  if (error) return fail(Place{}, "cannot create the folder " + folder + ": " + error.message());
   const std::string path = (fs::path(folder) / (name + std::string(extension))).string();
   const auto file = lock_file(path, O_CREAT);
   if (!file && errno == EWOULDBLOCK) return fail(Place{}, "another run of nines is working on " + path);
@@ -445,7 +445,7 @@ Result<std::string> Journal::payload(const Entry& entry) const {
   std::string bytes(entry.length, '\0');
   const ssize_t got = read_some(file->get(), bytes, entry.offset);
   if (got < 0) return cannot("read " + path, static_cast<int>(-got));
-  if (static_cast<std::size_t>(got) != bytes.size()) return fail(Place{}, path + " was cut short while it was read");
+  if (static_cast<std::size_t>(got) != bytes.size()) return fail(Place{}, path + " was truncated while it was being read");
   return bytes;
 }
 

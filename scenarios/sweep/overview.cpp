@@ -246,7 +246,7 @@ Overview::Reason Overview::reason() const {
   const bool is_priced = one_currency_ && std::isfinite(picked.cost);
   const std::uint64_t rivals = good_ - good_but_flawed_;
   const auto timeout_reason = [&] {
-    return picked.is_default_kept ? "the default: too little is gained by a shorter one" : timeouts_.value().reason(picked.point);
+    return picked.is_default_kept ? "the default, because a shorter one gains too little" : timeouts_.value().reason(picked.point);
   };
   if (varies_only_timeout()) return {timeout_reason() + that("works", "meets")};
   if (rivals == 1) {
@@ -257,16 +257,16 @@ Overview::Reason Overview::reason() const {
   Reason reason{(is_by_total() ? "the lowest yearly total of " : is_priced ? "the cheapest of " : "the best of ") + among, !is_by_total()};
   if (outranked_) {
     const char* lowest = is_by_total() ? ", it ties for the lowest yearly total" : ", none is cheaper";
-    reason = {"of " + among + lowest + ", and it is safer than " + AxisWords(*space_).design(*outranked_)};
+    reason = {"among the " + among + lowest + ", and it is safer than " + AxisWords(*space_).design(*outranked_)};
   } else if (const Figures* rival = is_by_total() ? nullptr : rival_at_same_price()) {
     const std::string why = analysis::tie_break_said(standing_of(picked).rank, standing_of(*rival).rank);
-    reason = {"of " + among + (is_priced ? ", none is cheaper, and at this price it " : ", it ") + why};
+    reason = {"among the " + among + (is_priced ? ", none is cheaper, and at this price it " : ", it ") + why};
   }
   const auto is_passed_over_for_pick = [&](const Figures& other) {
     return other.is_passed_over && timeouts_.value().line_of(other.point) == timeouts_.value().line_of(picked.point);
   };
   if (best_.size() == 1 && std::any_of(points_.begin(), points_.end(), is_passed_over_for_pick))
-    reason = {reason.words + "; its election timeout is " + timeout_reason() + " that works"};
+    reason = {reason.words + ". Its election timeout is " + timeout_reason() + " that works"};
   return reason;
 }
 
@@ -329,7 +329,7 @@ void Overview::choose_pick(const EachRow& rows) {
   if (pick_ && pick_left_out_ > 0)
     pick_->missed.push_back({.text = "all conditions",
                              .verdict = Verdict::failed,
-                             .because = "'where' leaves it out under " + analysis::counted(pick_left_out_, "conditions")});
+                             .because = "'where' excludes it under " + analysis::counted(pick_left_out_, "conditions")});
 }
 
 void Overview::weigh_named_designs(const Shortlists& shortlists, const EachRow& rows) {

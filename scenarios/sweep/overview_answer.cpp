@@ -94,7 +94,7 @@ void Overview::add_changes(analysis::ShortAnswer& answer) const {
   if (!choice_at(first)) return answer.lines.push_back({"Choice", "no design fits under any condition", analysis::AnswerLine::Mark::bad});
   const auto open = std::ranges::find_if(best_, [&](const auto& best) { return is_open(best.second); });
   const std::string but = best_gives_up();
-  answer.lines.push_back({"Choice", design_at(open != best_.end() ? open->second : first) + " under all conditions" + (but.empty() ? "" : "; but " + but)});
+  answer.lines.push_back({"Choice", design_at(open != best_.end() ? open->second : first) + " under all conditions" + (but.empty() ? "" : ". However, " + but)});
 }
 
 bool Overview::is_down_less(const Figures& one, const Figures& other) {
@@ -125,12 +125,12 @@ std::vector<analysis::AnswerLine> Overview::extremes() const {
   const AxisWords words(*space_);
   if (price(cheapest) == price(*all.back())) {
     const auto alike = static_cast<std::size_t>(std::ranges::count_if(all, [&](const Figures* other) { return !is_down_less(cheapest, *other); }));
-    const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs are down about as long)", alike, all.size()) : "";
+    const std::string others = alike > 1 ? fmt::format(" ({} of the {} designs have about the same downtime)", alike, all.size()) : "";
     const Figures& most = **std::ranges::max_element(all, {}, &Figures::downtime);
     const bool are_far_apart = most.downtime > 2 * cheapest.downtime + 1;  // In minutes a year.
     if (alike == all.size() && are_far_apart)
       return {{"Cost", money(cheapest.cost) + " for each design"},
-              {"Least downtime", fmt::format("too uncertain to tell, at {} to {} a year; simulate more replications", down(cheapest), down(most))}};
+              {"Least downtime", fmt::format("too uncertain to tell, at {} to {} a year. Simulate more replications", down(cheapest), down(most))}};
     return {{"Cost", money(cheapest.cost) + " for each design"},
             {"Least downtime", alike == all.size()
                                    ? fmt::format("all have about {} a year", down(cheapest))
@@ -138,10 +138,9 @@ std::vector<analysis::AnswerLine> Overview::extremes() const {
   }
   return {{price(cheapest) == price(*all[1]) ? "Lowest price" : "Cheapest",
            fmt::format("{}: {}, {} of downtime a year{}", words.design(cheapest.point), money(cheapest.cost), down(cheapest), but_less_safe(cheapest.point))},
-          {"Least downtime", &least == &cheapest
-                                 ? std::string("the same design; a higher price buys ") + (less_safe_.contains(least.point) ? "safety, but " : "") + "hardly any uptime"
-                                 : fmt::format("{}: {} a year, for {} more{}", words.design(least.point), down(least),
-                                               money(price(least) - price(cheapest)), but_less_safe(least.point))}};
+          {"Least downtime", &least == &cheapest ? std::string("the same design. Paying more buys ") + (less_safe_.contains(least.point) ? "safety, but " : "") + "hardly any uptime"
+                                                 : fmt::format("{}: {} a year, for {} more{}", words.design(least.point), down(least),
+                                                               money(price(least) - price(cheapest)), but_less_safe(least.point))}};
 }
 
 std::optional<std::uint64_t> Overview::safer_than(std::uint64_t point) const {
@@ -163,7 +162,7 @@ std::string Overview::best_gives_up() const {
   return fmt::format("at {}, {} is {}", words.conditions(first->second), words.design(first->second), gives_up(first->second));
 }
 
-std::string Overview::but_less_safe(std::uint64_t point) const { return less_safe_.contains(point) ? "; but it is " + gives_up(point) : ""; }
+std::string Overview::but_less_safe(std::uint64_t point) const { return less_safe_.contains(point) ? ". However, it is " + gives_up(point) : ""; }
 
 void Overview::add_open_rankings(analysis::ShortAnswer& answer) const {
   for (std::size_t i = 1; i < ranked_.size(); ++i)
@@ -244,7 +243,8 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
 
 // The alarms of the pick come first of all. Of other points, the first alarm of each kind gets a line, and a warning shares it with the others of its point.
 void Overview::add_alarms(analysis::ShortAnswer& answer) const {
-  if (!one_currency_) answer.alarms.emplace_back("The designs have prices in different currencies, so their costs are not compared: add --currency.");
+  if (!one_currency_)
+    answer.alarms.emplace_back("The designs have prices in different currencies, so their costs are not compared. Add --currency to convert them.");
   if (pick_)
     for (const analysis::Alarm& alarm : pick_->alarms) answer.alarms.push_back(alarm.text);
   const AxisWords words(*space_);
@@ -286,7 +286,7 @@ analysis::ShortAnswer Overview::answer(const std::string& name) const {
   const bool works_nowhere = !pick_ && verdict_of_fit() == analysis::Verdict::failed;
   if (works_nowhere) answer.alarms.push_back(fmt::format("No design works and is supported{}.", has_conditions() ? " under all conditions" : ""));
   if (has_conditions() && designs_ > 1) add_changes(answer);
-  if (points_.empty()) answer.alarms.emplace_back("There is no design: 'where' or --only leaves out every point.");
+  if (points_.empty()) answer.alarms.emplace_back("No design is left, because 'where' or --only excludes them all.");
   if (pick_ || (lines_.empty() && good_ > 1 && !works_nowhere)) add_pick(answer);
   add_alarms(answer);
   return answer;

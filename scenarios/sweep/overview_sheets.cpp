@@ -79,9 +79,8 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   analysis::Sheet sheet{.key = "front",
                         .title = "Worth their price",
                         .method =
-                            "designs that are not ruled out and that no other beats in both cost and downtime, although others may survive more or "
-                            "lose less; the extra cost is "
-                            "against the next cheaper one that is clearly worth its price",
+                            "the valid designs on the Pareto frontier of cost and downtime. Other designs may survive more failures or lose less "
+                            "data. The extra cost is relative to the next cheaper design that is clearly worth its price",
                         .columns = columns_of(*space_, {{"nines", "nines", "nines"},
                                                         {"downtime", "downtime", "min/year"},
                                                         {"downtime_limits", "95 %", ""},
@@ -117,7 +116,7 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   const std::size_t points = all.size();
   all.erase(std::unique(all.begin(), all.end(), [&](const Figures* a, const Figures* b) { return price(a) == price(b); }), all.end());
   if (all.size() < points)
-    sheet.notes.emplace_back("Of designs at one price, the table has the best one: by its verdict, then by its failed requests.");
+    sheet.notes.emplace_back("If several designs cost the same, the table shows only the best one, ranked by verdict and then by failed requests.");
   std::vector<analysis::Choice> choices;
   std::size_t first = 0;
   for (; first < all.size() && sheet.rows.size() < most_missed; first += choices.size()) {
@@ -129,22 +128,21 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   }
   if (first < all.size())
     sheet.notes.push_back("Only the first conditions are listed, with " + analysis::grouped(first) + " of " +
-                          analysis::counted(all.size(), "points") + "; all are in a file of -o that ends in .h5, .csv or .jsonl.");
+                          analysis::counted(all.size(), "designs") + ". To see all of them, write a .h5, .csv or .jsonl file with -o.");
   if (close > 0)
-    sheet.notes.push_back(analysis::counted(close, "further points") + (close == 1 ? " is" : " are") +
-                          " beaten, but not beyond doubt: the 95 % interval overlaps that of a better one.");
+    sheet.notes.push_back(analysis::counted(close, "further designs") +
+                          " may also belong here, because the 95 % interval overlaps that of a better design.");
   if (not_told_apart > 0)
-    sheet.notes.push_back(analysis::counted(not_told_apart, "points") + " above " + (not_told_apart == 1 ? "is" : "are") + " worth more by " +
-                          (not_told_apart == 1 ? "its value" : "their values") +
-                          " only, not beyond doubt: the 95 % interval of the difference in downtime holds zero.");
+    sheet.notes.push_back(analysis::counted(not_told_apart, "designs") +
+                          " above may not be worth the extra cost, because the 95 % interval of the difference in downtime includes zero.");
   return sheet;
 }
 
 analysis::Sheet Overview::best() const {
   analysis::Sheet sheet{
       .key = "best",
-      .title = "Down least",
-      .method = "by downtime of the cluster that is down most",
+      .title = "Least downtime",
+      .method = "ranked by the downtime of the worst cluster",
       .columns = columns_of(
           *space_, {{"nines", "nines", "nines"}, {"downtime", "downtime", "min/year"}, {"downtime_limits", "95 %", ""}, {"method", "by", ""}}),
       .rows = {},
@@ -169,7 +167,8 @@ analysis::Sheet Overview::best() const {
     sheet.rows.push_back(std::move(row));
   }
   if (order.size() > most)
-    sheet.notes.push_back("The first " + std::to_string(most) + " of " + std::to_string(order.size()) + " points; all are in the file of -o.");
+    sheet.notes.push_back("These are the first " + std::to_string(most) + " of " + std::to_string(order.size()) +
+                          " designs. To see all of them, write a file with -o.");
   return sheet;
 }
 
@@ -190,7 +189,7 @@ analysis::Sheet Overview::frontier() const {
     std::vector<analysis::Cell>& row = sheet.rows.emplace_back(axes(figures.point));
     for (const double value : {aims.downtime, aims.quorum_losses, aims.throughput, aims.cost}) row.push_back(number(value, digits(value)));
   }
-  if (all > most_missed) sheet.notes.push_back("The first " + analysis::grouped(most_missed) + " of " + analysis::counted(all, "points") + '.');
+  if (all > most_missed) sheet.notes.push_back("The first " + analysis::grouped(most_missed) + " of " + analysis::counted(all, "designs") + '.');
   return sheet;
 }
 
@@ -222,7 +221,7 @@ analysis::Sheet Overview::misses() const {
 analysis::Sheet Overview::alarms() const {
   analysis::Sheet sheet{.key = "point_alarms",
                         .title = "Alarms",
-                        .method = "at " + analysis::counted(alarmed_, "points"),
+                        .method = "at " + analysis::counted(alarmed_, "designs"),
                         .columns = columns_of(*space_, {{"kind", "kind", ""}, {"cluster", "cluster", ""}, {"text", "alarm", ""}}),
                         .rows = {},
                         .shown = 12,
@@ -231,21 +230,21 @@ analysis::Sheet Overview::alarms() const {
     std::vector<analysis::Cell>& row = sheet.rows.emplace_back(axes(point));
     row.insert(row.end(), {{std::string(analysis::key_of(alarm.kind)), {}}, {alarm.cluster, {}}, {alarm.text, {}}});
   }
-  if (alarms_.size() == most_missed) sheet.notes.emplace_back("These are the first alarms; all are in a file of -o that ends in .h5 or .jsonl.");
+  if (alarms_.size() == most_missed) sheet.notes.emplace_back("These are the first alarms. To see all of them, write a .h5 or .jsonl file with -o.");
   return sheet;
 }
 
 analysis::Book Overview::book(const std::string& name) const {
   analysis::Book book{.title = "Sweep: " + name, .headline = {}, .sheets = {}, .notes = {}};
   const std::uint64_t all = space_->points();
-  std::string line = analysis::counted(points_.size(), "points");
+  std::string line = analysis::counted(points_.size(), "designs");
   if (points_.size() < all) line += " of " + std::to_string(all) + " (the others are left out)";
   if (unanswered_ > 0) line += ", " + analysis::grouped(unanswered_) + " without figures";
   if (replications_ == 0)
-    line += unanswered_ > 0 ? ", the others solved" : ", all solved";
+    line += unanswered_ > 0 ? ", the others computed analytically" : ", all computed analytically";
   else
     line += ", " + analysis::counted(replications_, "replications") + ", " + analysis::significant(years_, 3) + " simulated cluster-years" +
-            (solved_ > 0 ? "; " + analysis::counted(solved_, "points") + " solved" : "");
+            (solved_ > 0 ? "; " + analysis::counted(solved_, "designs") + " computed analytically" : "");
   book.headline.push_back(line + '.');
   std::vector<const Figures*> priced = comparable();
   const bool has_front = priced.size() > 1 && one_currency_;
@@ -259,7 +258,7 @@ analysis::Book Overview::book(const std::string& name) const {
   if (pick_) book.designs.back().verdict->requirements = lines_.size();
   if (pick_) book.designs.back().verdict->scope = scope();
   for (const auto& [warning, at] : warnings_)
-    book.notes.push_back(warning + (points_.size() > 1 ? " (at " + analysis::counted(at, "points") + ")" : ""));
+    book.notes.push_back(warning + (points_.size() > 1 ? " (for " + analysis::counted(at, "designs") + ")" : ""));
   return book;
 }
 

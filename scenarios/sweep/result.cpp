@@ -117,7 +117,7 @@ void SweepResult::collect(const Space& space, const std::vector<std::string>& bu
     shape_.builds.push_back(build);
     std::string names = build;
     for (std::size_t at = names.find('+'); at != std::string::npos; at = names.find('+', at)) names.replace(at, 1, " and ");
-    if (build != builds.front()) notes_.push_back(analysis::counted(points, "points") + " made by nines " + names + ".");
+    if (build != builds.front()) notes_.push_back(analysis::counted(points, "designs") + " evaluated by nines " + names + ".");
   }
   if (analysis::SweepFile::name_twice(shape_)) shape_.builds.clear();  // An axis has the name of the variable.
 }

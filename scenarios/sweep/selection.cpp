@@ -39,7 +39,7 @@ Result<Selection> Selection::of(const Space& space, const std::vector<std::strin
       std::uint64_t number = 0;
       const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
       if (error != std::errc{} || end != text.data() + text.size() || number >= space.points())
-        wrong(text, "expected a point's number, from 0 to " + std::to_string(space.points() - 1) + ", or AXIS=VALUE");
+        wrong(text, "expected the number of a design, from 0 to " + std::to_string(space.points() - 1) + ", or AXIS=VALUE");
       else
         selection.numbers_.insert(number);
       continue;
@@ -48,13 +48,13 @@ Result<Selection> Selection::of(const Space& space, const std::vector<std::strin
     if (found.size() != 1) {
       std::vector<std::string> names;
       for (const Dimension& dimension : space.dimensions()) names.push_back(dimension.name);
-      wrong(text, (found.empty() ? "no axis is called that; there are " : "several axes end like that; there are ") + listed(names));
+      wrong(text, (found.empty() ? "no axis has that name; the axes are " : "several axes end with that name; the axes are ") + listed(names));
       continue;
     }
     const std::vector<std::string>& labels = space.dimensions()[found.front()].labels;
     const auto label = std::find(labels.begin(), labels.end(), text.substr(equals + 1));
     if (label == labels.end())
-      wrong(text, "the axis has no such value; it has " + listed(labels));
+      wrong(text, "the axis has no such value; its values are " + listed(labels));
     else
       selection.values_[found.front()].insert(static_cast<std::size_t>(label - labels.begin()));
   }

@@ -180,7 +180,8 @@ Result<Space> Space::of(SpaceSource source, const Catalogs& catalogs) {
   }
   for (const Dimension& one : parts->dimensions) {
     if (one.labels.size() > most_points / parts->points)
-      return fail(sweep.axes.front().place, "more than " + std::to_string(most_points) + " points: every value of every axis meets every other");
+      return fail(sweep.axes.front().place,
+                  "more than " + std::to_string(most_points) + " designs, because a sweep tries every combination of the values of its axes");
     parts->points *= one.labels.size();
   }
   const Space space(std::move(parts));
@@ -310,7 +311,7 @@ Result<std::optional<Scenario>> Space::scenario(std::uint64_t point) const {
   if (!read || !*read || !(*read)->trace) return read;
   Scenario& scenario = **read;
   if (!parts_->trace || scenario.trace->file != parts_->trace_name)
-    return fail(at(point, {{scenario.trace->place, "the recorded history of a sweep is one file for all points"}}));
+    return fail(at(point, {{scenario.trace->place, "all designs of a sweep must use the same file of recorded history"}}));
   if (auto traced = read_trace(parts_->trace->csv, parts_->trace->file, scenario); !traced) return fail(at(point, std::move(traced.error())));
   return read;
 }

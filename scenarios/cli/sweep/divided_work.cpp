@@ -32,9 +32,10 @@ std::optional<Exit> refuse_mpirun(const Arguments& arguments, const char* noun) 
   const Environment environment = environment_of_this_process();
   if (arguments.ranks != nullptr || ranks_in(environment) <= 1) return std::nullopt;
   if (rank_in(environment) != 0) std::this_thread::sleep_for(wait_for_first_rank);
-  log_error(fmt::format(
-      "this nines is built without MPI, so each of the {} processes would run the whole {}: build it with -DNINES_MPI=ON, or do not use mpirun",
-      ranks_in(environment), noun));
+  log_error(
+      fmt::format("this build of nines has no MPI support, so each of the {} processes would run the whole {}; build it with -DNINES_MPI=ON, or do "
+                  "not use mpirun",
+                  ranks_in(environment), noun));
   return Exit::usage;
 }
 
@@ -48,7 +49,7 @@ tl::expected<Shard, Exit> shard_of(const Arguments& arguments) {
   const Shard shard = of_scheduler ? of_scheduler->shard : arguments.sweep.shard.value_or(Shard{});
   if (of_scheduler && !arguments.quiet) log_plain(shard_said(shard) + ", by " + of_scheduler->by + '\n');
   if (shard.of == 1 || !arguments.answer_paths.empty()) return shard;
-  log_error("a shard needs -o, the file that 'nines merge' writes: its journal is stored next to it");
+  log_error("a shard needs -o, because its journal is stored next to that file; name the file that 'nines merge' will write");
   return tl::unexpected(Exit::usage);
 }
 
@@ -89,7 +90,7 @@ std::string times_said(const SweepProgress& progress) {
 
 std::string left_in_journal(const Arguments& arguments, const Course& course) {
   const std::string folder = journal_of(arguments);
-  return folder.empty() ? "" : "; " + analysis::counted(course.finished, "finished units") + " are in " + folder + ": --resume goes on";
+  return folder.empty() ? "" : "; " + analysis::counted(course.finished, "finished units") + " are in " + folder + ". Continue with --resume";
 }
 
 std::optional<Exit> exit_before_result(const Arguments& arguments, const Shard& shard, const Course& course, const char* noun) {

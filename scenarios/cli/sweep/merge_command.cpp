@@ -55,7 +55,7 @@ Exit merge(const Arguments& typed) {
   const std::string& first = folders.front();
   if (arguments.answer_paths.empty()) arguments.answer_paths = {first.substr(0, first.size() - std::string_view(".journal").size())};
   if (!wrong_answer_files(arguments).empty()) {
-    log_error("the extension of '" + arguments.answer_paths.front() + "' does not say what to write; name a file such as -o result.h5");
+    log_error("the extension of '" + arguments.answer_paths.front() + "' is not a known output format; name a file such as -o result.h5");
     return Exit::usage;
   }
   const auto identity = Journal::identity_of(first);
@@ -66,7 +66,7 @@ Exit merge(const Arguments& typed) {
   listen_to_signals();
   Exit exit = Exit::internal_error;
   work_unless_stopped([&] { exit = (is_identity_of_batch(*identity) ? merge_batch : merged)(arguments, folders, *identity); }, {},
-                      "before it was done; the journals are as they were");
+                      "before it was done; the journals are unchanged");
   return exit;
 }
 

@@ -24,7 +24,7 @@ std::size_t SolvedRows::count() const {
 }
 
 std::vector<Row> SolvedRows::all() const {
-  const analysis::Alarm stopped{analysis::Alarm::Kind::unsolved, {}, "The sweep was stopped before it was solved."};
+  const analysis::Alarm stopped{analysis::Alarm::Kind::unsolved, {}, "The sweep was stopped before this design was computed."};
   const std::lock_guard lock(mutex_);
   std::vector<Row> rows;
   for (std::uint64_t index = 0; index < points_.space().points(); ++index) {

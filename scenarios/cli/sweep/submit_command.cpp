@@ -98,7 +98,7 @@ std::string slurm_script(const Arguments& arguments) {
   out += "# If your cluster needs --partition, --account or --time, set SBATCH_PARTITION, SBATCH_ACCOUNT or SBATCH_TIMELIMIT.\n";
   out += "# After the loss of a node, Slurm starts the task again, and it continues from its journal. Failed tasks are not started again:\n";
   out += "# exit code 3 means that the scenario is invalid, 6 that the time was up. To continue them, run this script again.\n";
-  out += "# Slurm writes the messages of each task to slurm-JOB_TASK.out in this folder, and the answer to slurm-JOB.out.\n";
+  out += "# Slurm writes the messages of each task to slurm-JOB_TASK.out in this folder, and the result to slurm-JOB.out.\n";
   out += "set -eu\n";
   out += "tasks=$(sbatch --parsable --job-name=" + name + " --array=0-" + std::to_string(tasks - 1) +
          " --requeue --open-mode=append --ntasks=1 --cpus-per-task=" + jobs + " <<'TASK'\n";

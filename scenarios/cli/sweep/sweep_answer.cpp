@@ -48,9 +48,9 @@ TableChoice table_choice(const Arguments& arguments) {
   return choice;
 }
 
-// "sizes: 27 points, 8,100 replications"
+// "sizes: 27 designs, 8,100 replications"
 std::string headline_of(const Overview& overview, const SweepSetup& setup) {
-  return setup.provenance.scenario + ": " + analysis::counted(overview.points(), "points") + ", " +
+  return setup.provenance.scenario + ": " + analysis::counted(overview.points(), "designs") + ", " +
          (overview.replications() == 0 ? std::string("solved") : analysis::counted(overview.replications(), "replications"));
 }
 
@@ -112,7 +112,7 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   if (arguments.write.empty() && writes_best(overview) && overview.verdict_of_fit() == Verdict::passed && arguments.command == Command::sweep)
     shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
   if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && gates.outcome() != Verdict::passed && overview.verdict_of_fit() == Verdict::passed)
-    shown.answer.next.emplace_back("Exit code 0 if one design fits: --pass any");
+    shown.answer.next.emplace_back("To exit with code 0 if any design passes: --pass any");
   shown.brief = brief_of_sweep(shown.answer, arguments, overview);
   Arguments rest = arguments;
   std::erase_if(rest.sections, is_metric_section);
@@ -149,7 +149,7 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
   if (!arguments.helm.empty() && !fits) log_warning("no design meets every expectation; the Helm values are those of the closest one");
   if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
   const std::string values = leaves_conditions(space, overview) ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
-  const std::string comment = "# Out of " + setup.provenance.scenario + ": " +
+  const std::string comment = "# Chosen from " + setup.provenance.scenario + ": " +
                               (fits ? overview.reason().words : "no design meets every expectation; this one comes closest") + ".\n# " +
                               analysis::plain(values) + '\n';
   const auto text =

@@ -35,20 +35,20 @@ std::string line_of(const SweepProgress& progress) {
   std::string line = "  ";
   if (progress.round > 0) line += "round " + std::to_string(progress.round) + ", ";
   line += analysis::grouped(progress.done) + " of " + analysis::counted(progress.of, "units") + ", " +
-          analysis::significant(progress.points_per_s, 3) + " points/s";
+          analysis::significant(progress.points_per_s, 3) + " designs/s";
   if (progress.widest) line += ", widest interval +- " + analysis::significant(100 * *progress.widest, 2) + " % of the downtime";
   return line + times_said(progress);
 }
 
 std::string line_of(const SolvedRows& solved, const SweepSetup& setup, const SweepProgress& progress) {
-  return fmt::format("  {} of {}{}", solved.count(), analysis::counted(setup.selected, "points"), times_said(progress));
+  return fmt::format("  {} of {}{}", solved.count(), analysis::counted(setup.selected, "designs"), times_said(progress));
 }
 
 // Prints the rows of a stopped sweep. It writes no files, because a design that is missing may be the best one.
 void print_solved(Arguments arguments, const SweepSetup& setup, const SolvedRows& solved, Journal& journal, const Course& course) {
   arguments.write.clear();
   arguments.helm.clear();
-  conclude_sweep(arguments, setup, journal, course.stop_reason(), "Stopped: some points have no figures.", solved.all());
+  conclude_sweep(arguments, setup, journal, course.stop_reason(), "The sweep was stopped, so some designs have no figures.", solved.all());
 }
 
 Exit list_points(const SweepSetup& setup) {
@@ -100,7 +100,7 @@ Exit dry_run(const Arguments& arguments, const SweepSetup& setup, const Survey& 
 Exit refuse_surveyed(const Arguments& arguments, const SweepSetup& setup, const Survey& survey) {
   Errors errors = survey.invalid;
   if (const std::uint64_t more = survey.invalid_points - errors.size(); more > 0)
-    errors.push_back({{}, fmt::format("... and {} more invalid points; 'where' can exclude them", more)});
+    errors.push_back({{}, fmt::format("... and {} more invalid designs; use 'where' to exclude them", more)});
   return refuse_points(arguments, setup, std::move(errors));
 }
 
@@ -109,8 +109,8 @@ void say_broken(const SweepSetup& setup, const Arguments& arguments, const Worke
   for (std::size_t i = 0; i < std::min(most, worked.broken.size()); ++i) {
     const Worked::BrokenUnit& broken = worked.broken[i];
     const std::uint64_t first = broken.unit.point, last = first + broken.unit.points - 1;
-    log_error((first == last ? "point " + std::to_string(first) + " (" + setup.points->space().label(first) + ')'
-                             : "one of the points " + std::to_string(first) + " to " + std::to_string(last)) +
+    log_error((first == last ? "design " + std::to_string(first) + " (" + setup.points->space().label(first) + ')'
+                             : "one of the designs " + std::to_string(first) + " to " + std::to_string(last)) +
               " broke an invariant of nines itself: " + broken.what);
     log_error("  to repeat it: " + to_repeat(arguments, broken.unit));
   }
@@ -132,7 +132,7 @@ Exit sweep(const Arguments& arguments) {
   if (!folder.empty()) setup = as_begun(std::move(*setup), folder);
   if (!setup) return setup.error();
   if (folder.empty() && setup->selected > most_points_in_memory && !arguments.sweep.dry_run) {
-    log_error(analysis::counted(setup->selected, "points") + " are too many to keep in memory: name a result file, such as -o sweep.h5");
+    log_error(analysis::counted(setup->selected, "designs") + " are too many to keep in memory: name a result file, such as -o sweep.h5");
     return Exit::usage;
   }
   if (const auto refused = refuse_mpirun(arguments, "sweep")) return *refused;
@@ -143,15 +143,15 @@ Exit sweep(const Arguments& arguments) {
     if (arguments.max_time) deadline = start + std::chrono::duration_cast<Clock::duration>(*arguments.max_time);
   }
   Survey surveyed;
-  work_unless_stopped([&] { surveyed = survey(*setup->points, setup->method, jobs); }, deadline, "before every point was read",
+  work_unless_stopped([&] { surveyed = survey(*setup->points, setup->method, jobs); }, deadline, "before every design was read",
                       [&] {
                         if (ranks != nullptr) ranks->end();
                       });
   if (surveyed.invalid_points > 0) return refuse_surveyed(arguments, *setup, surveyed);
   if (const double units = units_in(*setup->points, surveyed, setup->method); units > most_units) {
-    log_error(analysis::significant(units, 3) + " units of work (" + analysis::counted(block, "replications") + " of a point, or " +
-              analysis::counted(solved_block, "solved points") + ") are too many: the limit is " + analysis::significant(most_units, 3) +
-              ". Use fewer --replications, or fewer points with 'where' or --only");
+    log_error(analysis::significant(units, 3) + " units of work (" + analysis::counted(block, "replications") + " of one design, or " +
+              analysis::counted(solved_block, "computed designs") + ") are too many: the limit is " + analysis::significant(most_units, 3) +
+              ". Use fewer --replications, or fewer designs with 'where' or --only");
     return Exit::usage;
   }
   if (arguments.sweep.dry_run) return dry_run(arguments, *setup, surveyed);
@@ -190,7 +190,7 @@ Exit sweep(const Arguments& arguments) {
     if (const auto stopped = exit_before_result(arguments, *shard, course, "sweep")) return *stopped;
     auto unfinished = course.complete() ? std::vector<Row>() : unfinished_rows(*setup->points, surveyed, setup->method, *journal);
     if (!unfinished) {
-      log_error("time was up before every point had a result" + left_in_journal(arguments, course));
+      log_error("time was up before every design had a result" + left_in_journal(arguments, course));
       return Exit::interrupted;
     }
     std::string note;
@@ -201,7 +201,7 @@ Exit sweep(const Arguments& arguments) {
                 " of work; a unit is handed out in " + each(worked.handing_out_s + away_s) + " and written to the journal in " +
                 each(worked.journal_s) + "; " + analysis::significant(100 * worked.idle_s / std::max(1e-9, all), 2) + " % idle at the end\n");
     }
-    if (!course.complete()) note = "Time was up: some points have fewer replications than were asked for.";
+    if (!course.complete()) note = "The time limit was reached, so some designs have fewer replications than requested.";
     const Exit concluded = conclude_sweep(arguments, *setup, *journal, course.stop_reason(), note, std::move(*unfinished));
     if (course.complete() && !folder.empty() && !arguments.sweep.keep_journal && concluded != Exit::interrupted && concluded != Exit::input_or_output) {
       if (const auto removed = journal->remove(); !removed) log_errors(removed.error());

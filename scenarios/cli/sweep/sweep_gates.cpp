@@ -32,13 +32,13 @@ std::vector<Gate> gates_for_all(const SweepSetup& setup, const Overview& overvie
   for (const Overview::Line& line : overview.lines()) {
     Gate gate{.text = line.text, .verdict = line.failed > 0 ? Verdict::failed : line.undecided > 0 ? Verdict::undecided : Verdict::passed};
     const std::uint64_t all = line.passed + line.failed + line.undecided;
-    gate.because = line.failed > 0      ? "fails at " + analysis::grouped(line.failed) + " of " + analysis::counted(all, "points")
-                   : line.undecided > 0 ? "is undecided at " + analysis::grouped(line.undecided) + " of " + analysis::counted(all, "points")
-                                        : "passes at " + analysis::counted(all, "points");
-    if (line.failed > 0 && line.undecided > 0) gate.because += ", and is undecided at " + analysis::grouped(line.undecided);
+    gate.because = line.failed > 0      ? "fails for " + analysis::grouped(line.failed) + " of " + analysis::counted(all, "designs")
+                   : line.undecided > 0 ? "is undecided for " + analysis::grouped(line.undecided) + " of " + analysis::counted(all, "designs")
+                                        : "passes for " + analysis::counted(all, "designs");
+    if (line.failed > 0 && line.undecided > 0) gate.because += ", and is undecided for " + analysis::grouped(line.undecided);
     for (const Overview::Missed& missed : line.missed) {
       if (gate.details.size() == most_details) {
-        gate.details.push_back("and at further points");
+        gate.details.push_back("and for further designs");
         break;
       }
       if (line.failed > 0 && missed.line.verdict != Verdict::failed) continue;
@@ -71,8 +71,8 @@ Gate gate_for_any(const SweepSetup& setup, const Overview& overview) {
 Gate gate_for_obstacles(const SweepSetup& setup, const SweepResult& result) {
   const Overview& overview = result.overview();
   Gate gate{.text = "every design works and is supported", .verdict = overview.verdict_of_obstacles(), .place = {setup.loaded.source.file}};
-  const std::string all = analysis::counted(overview.points(), "points");
-  gate.because = gate.verdict == Verdict::passed ? "passes at " + all : "figures are missing";
+  const std::string all = analysis::counted(overview.points(), "designs");
+  gate.because = gate.verdict == Verdict::passed ? "passes for " + all : "figures are missing";
   if (gate.verdict != Verdict::failed) return gate;
   std::uint64_t failed = 0;
   result.rows()([&](const Row& row) {
@@ -80,7 +80,7 @@ Gate gate_for_obstacles(const SweepSetup& setup, const SweepResult& result) {
     if (verdict.is_met() || ++failed > most_details) return;
     gate.details.push_back(setup.points->space().label(row.point) + ": " + analysis::verdict_said(verdict));
   });
-  gate.because = "fails at " + analysis::grouped(failed) + " of " + all;
+  gate.because = "fails for " + analysis::grouped(failed) + " of " + all;
   return gate;
 }
 
@@ -136,7 +136,7 @@ std::vector<Gate> SweepGates::test_cases() const {
                      .counts = is_met});
   });
   if (designs > most_tests)
-    tests.push_back({.text = analysis::counted(designs - most_tests, "further designs"), .because = "A file of -o that ends in .csv has all designs.", .counts = false});
+    tests.push_back({.text = analysis::counted(designs - most_tests, "further designs"), .because = "To see all designs, write a .csv file with -o.", .counts = false});
   return tests;
 }
 

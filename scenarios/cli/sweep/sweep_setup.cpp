@@ -239,7 +239,8 @@ tl::expected<SweepSetup, Exit> as_begun(SweepSetup setup, const std::string& fol
   if (import_same_files(*identity, setup.loaded.source.basis.get())) now["imported"] = begun["imported"];
   if (begun != now) return setup;
   log_warning(
-      "another version of nines began this sweep, with another version of a built-in scenario or of the import: the sweep continues with that one");
+      "this sweep was started by another version of nines, whose built-in scenario or import differs. The sweep continues with the original "
+      "scenario");
   return recall_sweep(*identity, folder);
 }
 
@@ -258,10 +259,11 @@ void adopt(Journal& journal, const SweepSetup& setup) {
   std::set<std::string> others(builds.begin(), builds.end());
   others.erase(builds.front());
   if (adoption.kept + adoption.repeated == 0 || others.empty()) return;
-  log_warning(fmt::format("another version of nines worked on this sweep ({}): ", fmt::join(others, ", ")) +
-              analysis::counted(adoption.kept, "finished units") + " kept" +
-              (adoption.repeated > 0 ? ", " + analysis::grouped(adoption.repeated) + " repeated, because this version simulates other failures" : "") +
-              "; solved figures, capacities and prices are those of this version. For results of one version, remove the journal and start again");
+  log_warning(
+      fmt::format("another version of nines worked on this sweep ({}): ", fmt::join(others, ", ")) +
+      analysis::counted(adoption.kept, "finished units") + " kept" +
+      (adoption.repeated > 0 ? ", " + analysis::grouped(adoption.repeated) + " repeated, because this version simulates other failures" : "") +
+      ". Computed figures, capacities and prices come from this version. For results from a single version, remove the journal and start again");
 }
 
 tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder, const Catalogs& catalogs) {

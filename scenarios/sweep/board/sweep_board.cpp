@@ -284,8 +284,8 @@ class SweepBoard {
     for (const std::string& note : {fixed_replicas_said(points), counts_said()})
       if (!note.empty()) board.notes.insert(board.notes.begin(), note);
     if (repeats_ > 1)
-      board.notes.push_back(fmt::format("The figures are those of one of {} repeats.", repeats_));
-    if (!cluster_.empty()) board.notes.push_back("The figures are those of cluster " + cluster_ + '.');
+      board.notes.push_back(fmt::format("The figures come from one of {} repeats.", repeats_));
+    if (!cluster_.empty()) board.notes.push_back("The figures refer to cluster " + cluster_ + '.');
     const auto is_chosen = [](const Dimension& axis) { return !axis.is_condition; };
     if (!has_conditions_ || !board.is_judged || std::ranges::none_of(space_.dimensions(), is_chosen)) return;
     for (analysis::board::Row& row : board.rows)

@@ -147,7 +147,8 @@ bool says(const Swept& swept, const std::string& words) { return swept.answer().
 TEST(SweepChoice, NamesWhatDecidesAtEqualPrices) {
   const std::string axes = "cluster.partitions: [1, 2, 3]";
   const Swept by_downtime(axes, {{500.1, 90}, {500.3, 50}, {900, 10}});
-  EXPECT_TRUE(says(by_downtime, "partitions 2: of 3 that meet every expectation, none is cheaper, and at this price it has the least downtime"))
+  EXPECT_TRUE(
+      says(by_downtime, "partitions 2: among the 3 that meet every expectation, none is cheaper, and at this price it has the least downtime"))
       << by_downtime.answer();
   const Invented warned{.cost = 500, .minutes = 10, .alarms = {{analysis::Alarm::Kind::warning, "", "Odd."}}};
   EXPECT_TRUE(says(Swept(axes, {warned, {500, 50}}), "it has the fewest alarms"));
@@ -164,7 +165,7 @@ TEST(SweepChoice, TakesTheShortestElectionTimeoutThatWorks) {
   EXPECT_EQ(Swept(axes, {unjudged, unjudged, unjudged}).overview().pick().value().point, 1U) << "the rule needs no expectations";
   const Swept two("cluster.raft.electionTimeout: [5s, 2s], cluster.partitions: [1, 2]", {{900, 10}, {500, 40}, {900, 20}, {500, 50}});
   EXPECT_EQ(two.overview().pick().value().point, 3U);
-  EXPECT_TRUE(says(two, "its election timeout is the shortest one")) << two.answer();
+  EXPECT_TRUE(says(two, "Its election timeout is the shortest one")) << two.answer();
 }
 
 TEST(SweepChoice, PassesOverAnElectionTimeoutOfFewRoundTrips) {
@@ -181,7 +182,7 @@ TEST(SweepChoice, WithoutExpectationsSaysWhatMoneyBuys) {
   const Swept dearer(axes, {design(500, 90), design(650, 40.2), design(900, 40.1)});
   EXPECT_TRUE(says(dearer, "partitions 1: 500 USD a month, 90 min of downtime a year")) << dearer.answer();
   EXPECT_TRUE(says(dearer, "partitions 2: 40 min a year, for 150 USD a month more")) << dearer.answer();
-  EXPECT_TRUE(says(Swept(axes, {design(500, 42.2), design(800, 42)}), "a higher price buys hardly any uptime"));
+  EXPECT_TRUE(says(Swept(axes, {design(500, 42.2), design(800, 42)}), "Paying more buys hardly any uptime"));
   EXPECT_TRUE(says(Swept(axes, {design(500, 90), design(500, 42)}), "500 USD a month for each design"));
 }
 

@@ -15,7 +15,7 @@ if mount -t tmpfs -o size=64k tmpfs disk 2>/dev/null; then
   trap 'umount "$scratch/disk"; rm -rf "$scratch"' EXIT
   expect 8 "a full disk" "$NINES" sweep sweep.yaml --replications 30 -o disk/many.h5
   says err "No space left on device"
-  says err "finished units are in disk/many.h5.journal: --resume"
+  says err "finished units are in disk/many.h5.journal. Continue with --resume"
   mount -o remount,size=64m disk
   expect 0 "more room" "$NINES" sweep sweep.yaml --replications 30 -o disk/many.h5 --resume
 fi

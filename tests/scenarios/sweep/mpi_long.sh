@@ -45,7 +45,7 @@ if [ "$mpi" != "$plain" ]; then
   status=0
   ranks 1 sleep 100 : -n 1 "$plain" sweep simulated.yaml -o twice.h5 -q >out.txt 2>err.txt || status=$?
   [ $status = 2 ] || fail "without MPI, the second rank ends with $status: $(cat err.txt)"
-  grep -q 'built without MPI' err.txt || fail "without MPI, the second rank ends without an error message: $(cat err.txt)"
+  grep -q 'has no MPI support' err.txt || fail "without MPI, the second rank ends without an error message: $(cat err.txt)"
 fi
 
 # A rank that cannot start its threads says so and ends the job. Its address space has room for the stacks of fewer than 16.

@@ -10,7 +10,7 @@ if [ "$mpi" != "$plain" ]; then
   status=0
   ranks 2 sh -c "$first_is_late" "$plain" sweep simulated.yaml -o twice.h5 -q >out.txt 2>err.txt || status=$?
   [ $status = 2 ] || fail "without MPI, two ranks end with $status: $(cat err.txt)"
-  [ "$(grep -c 'built without MPI' err.txt)" = 1 ] || fail "not one rank says that it is without MPI: $(cat err.txt)"
+  [ "$(grep -c 'has no MPI support' err.txt)" = 1 ] || fail "not one rank says that it is without MPI: $(cat err.txt)"
   [ ! -e twice.h5 ] && [ ! -e twice.h5.journal ] || fail "without MPI, ranks leave something behind"
 fi
 if [ ! -x "$mpi" ]; then

@@ -53,9 +53,8 @@ TEST(Overview, GivesNoPriceToPointsThatAreNotToldApart) {
   EXPECT_EQ(cell(front, 2, "per_minute"), "18 USD");  // Compared with the first point.
   EXPECT_EQ(cell(front, 2, "per_minute_limits"), "14.4 to 24 USD");
   ASSERT_EQ(front.notes.size(), 2u);
-  EXPECT_EQ(front.notes[0], "1 further point is beaten, but not beyond doubt: the 95 % interval overlaps that of a better one.");
-  EXPECT_EQ(front.notes[1],
-            "1 point above is worth more by its value only, not beyond doubt: the 95 % interval of the difference in downtime holds zero.");
+  EXPECT_EQ(front.notes[0], "1 further design may also belong here, because the 95 % interval overlaps that of a better design.");
+  EXPECT_EQ(front.notes[1], "1 design above may not be worth the extra cost, because the 95 % interval of the difference in downtime includes zero.");
 }
 
 TEST(Overview, TakesOneHistoryForEqual) {
@@ -79,7 +78,7 @@ TEST(Overview, ListsThePricesUnderTheFirstConditionsOfALargeSweep) {
   EXPECT_EQ(front.rows.size(), 1002U);  // No set of conditions is cut in the middle.
   ASSERT_EQ(front.notes.size(), 1U);
   EXPECT_EQ(front.notes[0],
-            "Only the first conditions are listed, with 1,002 of 1,200 points; all are in a file of -o that ends in .h5, .csv or .jsonl.");
+            "Only the first conditions are listed, with 1,002 of 1,200 designs. To see all of them, write a .h5, .csv or .jsonl file with -o.");
 }
 
 }  // namespace overview_test

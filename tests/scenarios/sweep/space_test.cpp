@@ -254,7 +254,7 @@ TEST(Space, OfEverySweepOfTheLibraryHasOnlyValidPoints) {
 TEST(Space, RefusesMorePointsThanAnybodyCanWaitFor) {
   const std::string wide = "{from: 1, to: 110, step: 1}";
   EXPECT_EQ(refusal("{axes: {cluster.partitions: " + wide + ", simulation.seed: " + wide + ", simulation.replications: " + wide + ", simulation.years: " + wide + "}}"),
-            "13:16: more than 100000000 points: every value of every axis meets every other\n");
+            "13:16: more than 100000000 designs, because a sweep tries every combination of the values of its axes\n");
 }
 
 }  // namespace space_test
