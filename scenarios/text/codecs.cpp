@@ -41,7 +41,7 @@ bool read_name(const Node& node, std::string& out, std::string_view more, const 
   }
   if (out.size() > longest_name) return context.error(node.place, "the name is longer than " + std::to_string(longest_name) + " bytes");
   if (!is_good || (!is_letter_or_digit(first_character(out).code) && out.front() != '*'))
-    return context.error(node.place, "'" + shortened(out) + "' is no name; expected " + std::string(expected));
+    return context.error(node.place, "'" + shortened(out) + "' is not a valid name; expected " + std::string(expected));
   context.explain(node, out);
   return true;
 }
@@ -61,8 +61,7 @@ std::string PlaceName::schema(Definitions&) {
 
 bool read_integer(const Node& node, std::int64_t& out, std::int64_t low, std::int64_t high, Context& context) {
   if (!check_scalar(node, "a whole number", context)) return false;
-  if (octal_trap(node))
-    return context.error(node.place, node.text + " begins with a zero, which some YAML readers take for octal; leave the zero out");
+  if (octal_trap(node)) return context.error(node.place, node.text + " begins with a zero, so some YAML parsers read it as octal; remove the zero");
   const auto value = node.quoted ? std::nullopt : read_whole(node.text);
   if (!value) return context.error(node.place, "expected a whole number such as '3', without quotes, not '" + shortened(node.text) + "'");
   if (!in_range(node, static_cast<double>(*value), static_cast<double>(low), static_cast<double>(high),
@@ -75,8 +74,7 @@ bool read_integer(const Node& node, std::int64_t& out, std::int64_t low, std::in
 
 bool read_real(const Node& node, double& out, double low, double high, Context& context) {
   if (!check_scalar(node, "a number", context)) return false;
-  if (octal_trap(node))
-    return context.error(node.place, node.text + " begins with a zero, which some YAML readers take for octal; leave the zero out");
+  if (octal_trap(node)) return context.error(node.place, node.text + " begins with a zero, so some YAML parsers read it as octal; remove the zero");
   const auto value = node.quoted ? std::nullopt : read_number(node.text);
   if (!value) return context.error(node.place, "expected a number such as '0.5', without quotes, not '" + shortened(node.text) + "'");
   if (!in_range(node, *value, low, high, "expected " + number_text(low) + " to " + number_text(high), context)) return false;
@@ -100,7 +98,7 @@ bool read_duration(const Node& node, Duration& out, Duration low, Duration high,
   const Duration duration = from_seconds(*value);
   if (*value > most || duration < low)
     return context.error(node.place, shortened(node.text) + " is out of range: expected " +
-                                         (low == Duration{1} ? std::string("more than nothing") : number_text(seconds(low)) + "s") + " to " +
+                                         (low == Duration{1} ? std::string("more than 0s") : number_text(seconds(low)) + "s") + " to " +
                                          (high.count() == century_ns ? std::string("100years") : number_text(most) + "s"));
   out = duration;
   context.explain(node, node.text);
@@ -138,7 +136,7 @@ std::string Bytes::schema(Definitions&) {
 }
 
 bool ByteRate::read(const Node& node, double& out, Context& context) {
-  static const char* const expected = "bytes a second such as '125MB/s' or '10Gbit/s'";
+  static const char* const expected = "a rate in bytes per second such as '125MB/s' or '10Gbit/s'";
   if (!check_scalar(node, expected, context)) return false;
   const auto value = read_byte_rate(node.text);
   if (!value) return context.error(node.place, std::string("expected ") + expected + ", not '" + shortened(node.text) + "'");

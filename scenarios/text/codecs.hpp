@@ -206,14 +206,14 @@ struct List {
     if (node.kind != Node::Kind::list) return context.error(node.place, "expected a list, '[...]' or lines that begin with '- '");
     if (node.items.size() < Least)
       return context.error(node.place, "expected at least " + std::to_string(Least) + (Least == 1 ? " element" : " elements"));
-    if (node.items.size() > 20'000) return context.error(node.place, "a list of more than 20,000 elements; no scenario needs that");
+    if (node.items.size() > 20'000) return context.error(node.place, "the list exceeds the limit of 20,000 elements");
     bool good = true;
     const Context::OneValue whole(context, node, all_scalars(node));
     out.resize(node.items.size());
     for (std::size_t i = 0; i < node.items.size(); ++i) {
       const Context::Step step(context, element_name(node.items[i], i));
       if (node.items[i].kind == Node::Kind::missing) {
-        good = context.error(node.items[i].place, "an element without a value");
+        good = context.error(node.items[i].place, "this element has no value");
         continue;
       }
       good = Codec::read(node.items[i], out[i], context) && good;
@@ -232,7 +232,7 @@ struct Named {
   using Value = std::vector<typename Codec::Value>;
   static bool read(const Node& node, Value& out, Context& context) {
     if (node.kind != Node::Kind::map) return context.error(node.place, "expected a map, '{name: ...}'");
-    if (node.entries.size() > 1000) return context.error(node.place, "more than 1,000 names; no scenario needs that");
+    if (node.entries.size() > 1000) return context.error(node.place, "the map exceeds the limit of 1,000 names");
     bool good = check_map(node, {}, context);
     for (const auto& entry : node.entries) {
       const Context::Step step(context, entry.key);

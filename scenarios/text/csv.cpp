@@ -55,8 +55,8 @@ class Reader {
 
   bool plain(std::string& field) {
     while (!at_end_of_line() && text_[at_] != separator_) {
-      if (text_[at_] == '"') return fail_here("a double quote inside a field without quotes; put the field in quotes and double this one");
-      if (text_[at_] == '\0') return fail_here("a zero byte; this is no text");
+      if (text_[at_] == '"') return fail_here("an unquoted field contains a double quote; put the field in quotes and write this quote twice");
+      if (text_[at_] == '\0') return fail_here("the file contains a NUL byte, so it is not a text file");
       field += text_[at_++];
     }
     return true;
@@ -71,7 +71,7 @@ class Reader {
         return false;
       }
       const char c = text_[at_];
-      if (c == '\0') return fail_here("a zero byte; this is no text");
+      if (c == '\0') return fail_here("the file contains a NUL byte, so it is not a text file");
       if (c == '"' && at_ + 1 < text_.size() && text_[at_ + 1] == '"') {
         ++at_;
       } else if (c == '"') {
@@ -82,8 +82,8 @@ class Reader {
       ++at_;
       if (c == '\n' || (c == '\r' && !text_.substr(at_).starts_with('\n'))) next_line();
     }
-    const char* const expected = separator_ == ',' ? "text behind the closing quote; expected a comma or the end of the line"
-                                                   : "text behind the closing quote; expected the next column or the end of the line";
+    const char* const expected = separator_ == ',' ? "unexpected text after the closing quote; expected a comma or the end of the line"
+                                                   : "unexpected text after the closing quote; expected the next column or the end of the line";
     return at_end_of_line() || text_[at_] == separator_ || fail_here(expected);
   }
 
@@ -161,7 +161,7 @@ std::string lower_case(std::string_view text) {
   return lower;
 }
 
-constexpr const char* too_large = "more than 64 MiB; no log of outages is that large";
+constexpr const char* too_large = "the file is larger than 64 MiB, the limit for an outage log";
 
 }  // namespace
 
@@ -183,11 +183,11 @@ Result<CsvTable> read_csv(std::string_view saved, const std::string& file) {
   const std::string text = as_utf8(std::string(saved));
   CsvTable table{.file = file, .names = {}, .records = {}};
   Reader reader(text, file);
-  if (reader.done()) return fail(Place{file, 0, 0}, "an empty file; expected a line of column names");
+  if (reader.done()) return fail(Place{file, 0, 0}, "the file is empty; expected a line of column names");
   if (!reader.record(table.names)) return fail(std::move(reader.errors));
   std::set<std::string> seen;
   for (const std::string& name : table.names) {
-    if (name.empty()) reader.error(1, 1, "a column without a name");
+    if (name.empty()) reader.error(1, 1, "a column has no name");
     if (!name.empty() && !seen.insert(name).second) reader.error(1, 1, "two columns are called '" + name.substr(0, 80) + "'");
   }
   while (!reader.done()) {
@@ -197,7 +197,7 @@ Result<CsvTable> read_csv(std::string_view saved, const std::string& file) {
     if (is_blank && reader.done()) break;
     if (record.fields.size() != table.names.size()) {
       reader.error(record.line, 1,
-                   std::to_string(record.fields.size()) + (record.fields.size() == 1 ? " field" : " fields") + ", where the header has " +
+                   std::to_string(record.fields.size()) + (record.fields.size() == 1 ? " field" : " fields") + ", but the header has " +
                        std::to_string(table.names.size()));
       continue;
     }
@@ -223,7 +223,7 @@ Result<CsvTable> visit_sheet(std::string_view text, const std::string& file, con
   if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf\x11\xe0"))
     return fail(Place{file, 0, 0}, "this is a workbook; save the sheet as 'CSV UTF-8'");
   const Header header = find_header(text, file, wanted);
-  if (header.columns == 0 && Reader(text, file).done()) return fail(Place{file, 0, 0}, "an empty file; expected a line of column names");
+  if (header.columns == 0 && Reader(text, file).done()) return fail(Place{file, 0, 0}, "the file is empty; expected a line of column names");
   CsvTable table{.file = file, .names = {}, .records = {}, .line = header.line, .separator = header.separator};
   Reader reader(text, file, header.separator);
   bool is_read = false;
@@ -257,7 +257,7 @@ Result<CsvTable> visit_sheet(std::string_view text, const std::string& file, con
                                : record.fields.size() < columns ? "; if a long line was wrapped, join its parts"
                                                                 : "";
       reader.error(record.line, 1,
-                   std::to_string(record.fields.size()) + (record.fields.size() == 1 ? " field" : " fields") + ", where the header has " +
+                   std::to_string(record.fields.size()) + (record.fields.size() == 1 ? " field" : " fields") + ", but the header has " +
                        std::to_string(named) + hint);
       continue;
     }

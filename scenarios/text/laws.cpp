@@ -77,8 +77,8 @@ struct Table<WeibullText> {
     static constexpr Field<WeibullText> all[]{
         optional_field<PositiveTime, &WeibullText::scale>("scale", "The 63rd percentile of the duration. Give either scale or mean."),
         optional_field<PositiveTime, &WeibullText::mean>("mean", "The mean duration. Give either scale or mean."),
-        required<Shape, &WeibullText::shape>("shape",
-                                             "Above 1, the duration scatters less than an exponential one; below 1, more. At 1 it is exponential."),
+        required<Shape, &WeibullText::shape>(
+            "shape", "Above 1, the duration varies less than an exponential one. Below 1, it varies more. At 1 it is exponential."),
     };
     return all;
   }
@@ -102,8 +102,8 @@ struct Table<GammaText> {
   static Fields<GammaText> fields() {
     static constexpr Field<GammaText> all[]{
         required<PositiveTime, &GammaText::mean>("mean", "The mean duration."),
-        required<Shape, &GammaText::shape>("shape",
-                                           "Above 1, the duration scatters less than an exponential one; below 1, more. At 1 it is exponential."),
+        required<Shape, &GammaText::shape>(
+            "shape", "Above 1, the duration varies less than an exponential one. Below 1, it varies more. At 1 it is exponential."),
     };
     return all;
   }
@@ -128,14 +128,16 @@ struct Table<LawDocument> {
   static Fields<LawDocument> fields() {
     static constexpr Field<LawDocument> all[]{
         optional_field<AnyTime, &LawDocument::fixed>("fixed", "The duration is always the same."),
-        optional_field<Object<ExponentialText>, &LawDocument::exponential>("exponential", "An exponential law, given by its mean."),
-        optional_field<Object<LognormalText>, &LawDocument::lognormal>("lognormal", "A lognormal law, given by median and sigma or by mean and p99."),
-        optional_field<Object<WeibullText>, &LawDocument::weibull>("weibull", "A Weibull law, given by its shape and either scale or mean."),
+        optional_field<Object<ExponentialText>, &LawDocument::exponential>("exponential", "An exponential distribution, given by its mean."),
+        optional_field<Object<LognormalText>, &LawDocument::lognormal>("lognormal",
+                                                                       "A lognormal distribution, given by median and sigma or by mean and p99."),
+        optional_field<Object<WeibullText>, &LawDocument::weibull>("weibull", "A Weibull distribution, given by its shape and either scale or mean."),
         optional_field<Object<UniformText>, &LawDocument::uniform>("uniform", "All durations between low and high are equally likely."),
-        optional_field<Object<GammaText>, &LawDocument::gamma>("gamma", "A gamma law, given by mean and shape."),
-        optional_field<Object<ParetoText>, &LawDocument::pareto>("pareto", "A Pareto law, given by the shortest duration and the tail index."),
-        optional_field<AnyTime, &LawDocument::min>("min", "Limits the law: no duration is shorter."),
-        optional_field<PositiveTime, &LawDocument::max>("max", "Limits the law: no duration is longer."),
+        optional_field<Object<GammaText>, &LawDocument::gamma>("gamma", "A gamma distribution, given by mean and shape."),
+        optional_field<Object<ParetoText>, &LawDocument::pareto>("pareto",
+                                                                 "A Pareto distribution, given by the shortest duration and the tail index."),
+        optional_field<AnyTime, &LawDocument::min>("min", "The lower limit of the distribution. No duration is shorter."),
+        optional_field<PositiveTime, &LawDocument::max>("max", "The upper limit of the distribution. No duration is longer."),
     };
     return all;
   }
@@ -152,15 +154,15 @@ bool to_law(const LognormalText& text, const Node& node, Law& out, Context& cont
     // The 99th percentile of a lognormal law is at most exp(z^2/2) = 14.97 times its mean, with z = 2.3263.
     if (*text.p99 < *text.mean) return context.error(text.p99.place, "p99 is below the mean");
     if (seconds(*text.p99) > 14.9 * seconds(*text.mean))
-      return context.error(text.p99.place, "no lognormal law has a p99 of more than 14.9 times its mean; give median and sigma");
+      return context.error(text.p99.place, "no lognormal distribution has a p99 of more than 14.9 times its mean; give median and sigma");
     out = Law::lognormal_with_mean_and_p99(*text.mean, *text.p99);
     return true;
   }
-  return context.error(node.place, "a lognormal law is given by median and sigma, or by mean and p99");
+  return context.error(node.place, "a lognormal distribution needs either median and sigma, or mean and p99");
 }
 
 bool to_law(const WeibullText& text, const Node& node, Law& out, Context& context) {
-  if (text.scale.given == text.mean.given) return context.error(node.place, "a weibull law is given by shape and either scale or mean");
+  if (text.scale.given == text.mean.given) return context.error(node.place, "a Weibull distribution needs shape and either scale or mean");
   out = text.scale.given ? Law::weibull(*text.scale, *text.shape) : Law::weibull_with_mean(*text.mean, *text.shape);
   return true;
 }
@@ -168,7 +170,8 @@ bool to_law(const WeibullText& text, const Node& node, Law& out, Context& contex
 bool to_law(const LawDocument& text, const Node& node, Law& out, Context& context) {
   const int laws = (text.fixed.given ? 1 : 0) + (text.exponential ? 1 : 0) + (text.lognormal ? 1 : 0) + (text.weibull ? 1 : 0) +
                    (text.uniform ? 1 : 0) + (text.gamma ? 1 : 0) + (text.pareto ? 1 : 0);
-  if (laws != 1) return context.error(node.place, "expected exactly one law: fixed, exponential, lognormal, weibull, uniform, gamma or pareto");
+  if (laws != 1)
+    return context.error(node.place, "expected exactly one distribution: fixed, exponential, lognormal, weibull, uniform, gamma or pareto");
   if (text.fixed.given) out = Law::fixed(*text.fixed);
   if (text.exponential) out = Law::exponential(*text.exponential->mean);
   if (text.lognormal && !to_law(*text.lognormal, *node.find("lognormal"), out, context)) return false;
@@ -193,7 +196,7 @@ bool LawText::read(const Node& node, Law& out, Context& context) {
     return Object<LawDocument>::read(node, document, context) && to_law(document, node, out, context);
   }
   if (node.kind == Node::Kind::list)
-    return context.error(node.place, "expected a duration such as '10min' or a law such as {exponential: {mean: 15min}}, not a list");
+    return context.error(node.place, "expected a duration such as '10min' or a distribution such as {exponential: {mean: 15min}}, not a list");
   Duration fixed{0};
   if (!AnyTime::read(node, fixed, context)) return false;
   out = Law::fixed(fixed);

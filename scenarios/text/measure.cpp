@@ -10,7 +10,7 @@ std::string Measure::word() const {
     if (seconds == 1 && bytes == 0) return "a time";
     if (seconds == -1 && bytes == 0) return "a rate";
     if (seconds == 0 && bytes == 1) return "a size";
-    if (seconds == -1 && bytes == 1) return "bytes a second";
+    if (seconds == -1 && bytes == 1) return "bytes per second";
   }
   if (money == 1 && bytes == 0 && seconds == 0) return "money in " + currency;
   if (money == 1 && bytes == 0 && seconds == -1) return "money in " + currency + " per time";

@@ -19,7 +19,7 @@ bool DateText::read(const Node& node, cost::Date& out, Context& context) {
 std::string DateText::schema(Definitions&) { return called(date_schema(), "a date"); }
 
 bool Decimal::read(const Node& node, std::int64_t& out, Context& context) {
-  static const char* const expected = "a decimal number from 0 on, with six decimals at most, such as '0.192'";
+  static const char* const expected = "a non-negative number with at most six decimals, such as '0.192'";
   if (!check_scalar(node, expected, context)) return false;
   const auto value = cost::read_millionths(node.text);
   if (!value || *value < 0) return context.error(node.place, std::string("expected ") + expected + ", not '" + node.text.substr(0, 60) + "'");
@@ -27,10 +27,10 @@ bool Decimal::read(const Node& node, std::int64_t& out, Context& context) {
   context.explain(node, node.text);
   return true;
 }
-std::string Decimal::schema(Definitions&) { return called(count_schema("number"), "a number from 0 on"); }
+std::string Decimal::schema(Definitions&) { return called(count_schema("number"), "a non-negative number"); }
 
 bool Currency::read(const Node& node, std::string& out, Context& context) {
-  static const char* const expected = "a currency of three capitals such as 'USD'";
+  static const char* const expected = "a three-letter currency code such as 'USD'";
   if (!check_scalar(node, expected, context)) return false;
   const bool good = node.text.size() == 3 && std::all_of(node.text.begin(), node.text.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
   if (!good) return context.error(node.place, std::string("expected ") + expected + ", not '" + node.text.substr(0, 60) + "'");
@@ -52,6 +52,6 @@ bool MonthlyPrice::read(const Node& node, cost::Money& out, Context& context) {
   return true;
 }
 
-std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema('^' + money_pattern("month|year") + "?$"), "price of a month"); }
+std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema('^' + money_pattern("month|year") + "?$"), "price per month"); }
 
 }  // namespace nines::scenarios

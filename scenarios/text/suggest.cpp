@@ -56,13 +56,13 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 std::string suggest(std::string_view word, const std::vector<std::string>& known) {
   if (const std::string near = nearest(word, known); !near.empty()) return "; did you mean '" + near + "'?";
   constexpr std::size_t most_listed = 30;
-  if (known.size() <= most_listed) return known.empty() ? "" : fmt::format("; there are {}", fmt::join(known, ", "));
+  if (known.size() <= most_listed) return known.empty() ? "" : fmt::format("; the choices are {}", fmt::join(known, ", "));
   word = word.substr(0, longest_name);
   std::vector<std::tuple<std::size_t, std::size_t, std::string_view>> ranked;
   ranked.reserve(known.size());
   for (const std::string& name : known) ranked.emplace_back(distance_by_parts(word, name), edit_distance(word, name), name);
   std::sort(ranked.begin(), ranked.end());
-  return fmt::format("; the nearest of {} are {}, {} and {}", known.size(), std::get<2>(ranked[0]), std::get<2>(ranked[1]), std::get<2>(ranked[2]));
+  return fmt::format("; the closest of the {} choices are {}, {} and {}", known.size(), std::get<2>(ranked[0]), std::get<2>(ranked[1]), std::get<2>(ranked[2]));
 }
 
 }  // namespace nines::scenarios

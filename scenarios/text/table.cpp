@@ -107,7 +107,7 @@ std::string did_you_mean(std::string_view word, const std::vector<std::string>& 
   const std::string near = nearest(word, known);
   if (!near.empty()) return "; did you mean '" + near + "'?";
   if (known.empty()) return "; there are none";
-  std::string out = known.size() == 1 ? "; there is only " : "; there are ";
+  std::string out = known.size() == 1 ? "; the only choice is " : "; the choices are ";
   for (std::size_t i = 0; i < known.size() && i < 40; ++i) out += (i == 0 ? "" : ", ") + known[i];
   return out + (known.size() > 40 ? ", ..." : "");
 }
@@ -119,7 +119,7 @@ bool check_map(const Node& node, const std::vector<std::string>& known, Context&
   for (const auto& entry : node.entries) {
     const auto [first, is_new] = seen.emplace(entry.key, entry.place.line);
     if (entry.key == "<<") {
-      good = context.error(entry.place, "merge keys (<<) are not read; write the values out");
+      good = context.error(entry.place, "merge keys (<<) are not supported; write the values out");
     } else if (!is_new) {
       good = context.error(entry.place, "'" + shortened(entry.key) + "' is given twice; the first is in line " + std::to_string(first->second));
     } else if (!known.empty() && std::find(known.begin(), known.end(), entry.key) == known.end()) {
@@ -145,8 +145,8 @@ bool check_scalar(const Node& node, const char* expected, Context& context) {
 bool read_word(const Node& node, std::string& out, const char* expected, Context& context) {
   if (!check_scalar(node, expected, context)) return false;
   if (!node.quoted && !node.is_default && (looks_like_no_text(node.text) || looks_like_number(node.text)))
-    return context.error(node.place, "expected " + std::string(expected) + "; other YAML readers take " + shortened(node.text) +
-                                         " for something else, so write it in quotes: \"" + shortened(node.text) + "\"");
+    return context.error(node.place, "expected " + std::string(expected) + "; other YAML parsers do not read " + shortened(node.text) +
+                                         " as a string, so write it in quotes: \"" + shortened(node.text) + "\"");
   out = node.text;
   return true;
 }

@@ -57,9 +57,9 @@ Errors check_white_space(std::string_view text, const std::string& file) {
     if (const std::size_t end = line.find('\r', content); !is_json && end < line.find_last_not_of(" \t\r"))
       return {{at(end), "the line ends with a bare carriage return (CR); save the file with LF or CRLF as its line ends"}};
     if (const std::size_t space = find_no_break_space(line); space != std::string_view::npos)
-      return {{at(space), "a no-break space (U+00A0), as in text from a web page; replace each of them by a plain space"}};
+      return {{at(space), "a no-break space (U+00A0), often copied from a web page, is not allowed here; replace each one with a plain space"}};
     if (const std::size_t tab = line.find('\t'); tab < content && line[content] != '#' && !is_json)
-      errors.push_back({at(tab), "a tab in the indentation; YAML indents with spaces"});
+      errors.push_back({at(tab), "the indentation contains a tab; YAML requires spaces"});
   }
   return errors;
 }

@@ -50,9 +50,11 @@ std::size_t utf8_length(std::string_view text, std::size_t at) {
   return 0;
 }
 
-std::string too_many_values(const Limits& limits) { return fmt::format("more than {} values; no {} needs that", limits.nodes, limits.noun); }
+std::string too_many_values(const Limits& limits) {
+  return fmt::format("more than {} values, which is the limit for a {}", limits.nodes, limits.noun);
+}
 std::string too_many_levels(const Limits& limits) {
-  return fmt::format("nested more than {} levels deep; no {} needs that", limits.depth, limits.noun);
+  return fmt::format("nested more than {} levels deep, which is the limit for a {}", limits.depth, limits.noun);
 }
 
 Errors check_size(std::string_view text, const std::string& file, const Limits& limits) {
@@ -81,11 +83,11 @@ Errors check_text(std::string_view text, const std::string& file, const Limits& 
     }
     if (at - line_start >= limits.line_bytes && !errors.empty()) return errors;  // Bare CRs make one long line.
     if (at - line_start >= limits.line_bytes)
-      return {{Place{file, line, column}, "the line is longer than " + std::to_string(limits.line_bytes) + " bytes; break it"}};
-    if (c == '\0') return {{Place{file, line, column}, std::string("a NUL byte; a ") + limits.noun + " is a text in UTF-8"}};
+      return {{Place{file, line, column}, "the line is longer than " + std::to_string(limits.line_bytes) + " bytes; split it"}};
+    if (c == '\0') return {{Place{file, line, column}, std::string("found a NUL byte; a ") + limits.noun + " must be UTF-8 text"}};
     const auto code = static_cast<unsigned char>(c);
     if (code < 0x20 && c != '\t' && c != '\r')
-      return {{Place{file, line, column}, std::string("a control character; a ") + limits.noun + " is plain text"}};
+      return {{Place{file, line, column}, std::string("found a control character; a ") + limits.noun + " must be plain text"}};
     const std::size_t length = utf8_length(text, at);
     if (length == 0) return {{Place{file, line, column}, "not valid UTF-8; save the file as UTF-8"}};
     at += length;
@@ -108,13 +110,13 @@ class TreeBuilder final : public YAML::EventHandler {
   }
   void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     if (limits_.anchors == Anchors::refused) {
-      error(mark, "aliases (*name) are not read; write the values out");
+      error(mark, "aliases (*name) are not supported; write the values out");
       return add(Node{.place = place(mark), .entries = {}});
     }
     const auto named = anchors_.find(anchor);
-    if (named == anchors_.end()) throw Stop{{place(mark), "an alias inside of what it names: a circle without end"}};
+    if (named == anchors_.end()) throw Stop{{place(mark), "this alias refers to a value that contains it, which creates a cycle"}};
     if (stack_.size() + depth_of(named->second) > limits_.depth)
-      throw Stop{{place(mark), "with its aliases written out nested more than " + std::to_string(limits_.depth) + " levels deep"}};
+      throw Stop{{place(mark), "with its aliases expanded, the file is nested more than " + std::to_string(limits_.depth) + " levels deep"}};
     charge(named->second, place(mark));
     add(named->second);
   }
@@ -158,11 +160,11 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   void refuse_anchor(const YAML::Mark& mark, YAML::anchor_t anchor) {
-    if (anchor != 0 && limits_.anchors == Anchors::refused) error(mark, "anchors (&name) are not read; write the values out");
+    if (anchor != 0 && limits_.anchors == Anchors::refused) error(mark, "anchors (&name) are not supported; write the values out");
   }
   void refuse_tag(const YAML::Mark& mark, const std::string& tag) {
     if (limits_.anchors == Anchors::followed) return;
-    if (!tag.empty() && tag != "?" && tag != "!") error(mark, "tags (!name) are not read; leave it out");
+    if (!tag.empty() && tag != "?" && tag != "!") error(mark, "tags (!name) are not supported; remove the tag");
   }
 
   void open(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor, Node::Kind kind) {
@@ -205,11 +207,12 @@ class TreeBuilder final : public YAML::EventHandler {
   void charge(const Node& node, const Place& where) {
     nodes_ += count(node);
     if (nodes_ > limits_.nodes)
-      throw Stop{{where, "with aliases written out more than " + std::to_string(limits_.nodes) + " values; no " + limits_.noun + " needs that"}};
+      throw Stop{{where, "with its aliases expanded, the file has more than " + std::to_string(limits_.nodes) + " values, which is the limit for a " +
+                             limits_.noun}};
     AliasBudget& budget = limits_.aliases != nullptr ? *limits_.aliases : own_budget_;
     budget.used += bytes_of(node);
     if (budget.is_exceeded())
-      throw Stop{{where, fmt::format("with aliases written out more than {} MiB; repeat fewer or smaller values", AliasBudget::bytes >> 20)}};
+      throw Stop{{where, fmt::format("with its aliases expanded, the file needs more than {} MiB; repeat fewer or smaller values", AliasBudget::bytes >> 20)}};
   }
   void remember(YAML::anchor_t anchor, const Node& node) {
     if (anchor == 0 || limits_.anchors == Anchors::refused) return;
@@ -233,7 +236,7 @@ class TreeBuilder final : public YAML::EventHandler {
     if (merged.empty()) return;
     std::erase_if(map.entries, [](const Node::Entry& entry) { return entry.key == "<<"; });
     for (Node& from : merged) {
-      if (from.kind != Node::Kind::map) errors_.push_back({from.place, "below '<<' stands a map, or a list of maps"});
+      if (from.kind != Node::Kind::map) errors_.push_back({from.place, "the value of '<<' must be a map or a list of maps"});
       for (auto& entry : from.entries)
         if (own.insert(entry.key).second) map.entries.push_back(std::move(entry));
     }
@@ -306,9 +309,9 @@ std::string explain(const std::string& message) {
                                    {"end of map flow not found", "a '{' without its '}'"},
                                    {"end of map not found", "the indentation changes within a map"},
                                    {"end of sequence not found", "the indentation changes within a list"},
-                                   {"illegal map value", "a ':' where no key can end; a text that holds ': ' needs quotes"},
-                                   {"illegal EOF in scalar", "a quotation mark without its partner"},
-                                   {"unknown token", "a character that can begin no value; put the text in quotes"}};
+                                   {"illegal map value", "unexpected ':'; a string that contains ': ' needs quotes"},
+                                   {"illegal EOF in scalar", "a quotation mark is never closed"},
+                                   {"unknown token", "a value cannot start with this character; put the text in quotes"}};
   for (const auto& slip : slips)
     if (message == slip.theirs) return std::string("not valid YAML: ") + slip.ours;
   return "not valid YAML: " + message.substr(0, message.find(':'));  // After a colon, yaml-cpp quotes the file.
@@ -344,10 +347,11 @@ Result<Node> parse_yaml(std::string_view text, const std::string& file, const Li
     } else {
       TreeBuilder second(file, limits);
       // A quoted field at the start of a CSV file ends the first document.
-      const char* why = root.kind == Node::Kind::scalar ? "this is not YAML; expected lines such as 'key: value'" : "a second document; one file holds one";
+      const char* why = root.kind == Node::Kind::scalar ? "this is not YAML; expected lines such as 'key: value'"
+                                                        : "found a second YAML document; a file may contain only one";
       if (parser.HandleNextDocument(second)) errors.push_back({second.start(), why});
     }
-    if (!is_closed(text, first.last_quoted())) errors = {{first.last_quoted(), "a quotation mark without its partner"}};
+    if (!is_closed(text, first.last_quoted())) errors = {{first.last_quoted(), "a quotation mark is never closed"}};
     if (!errors.empty()) return fail(std::move(errors));
     return root;
   } catch (const Stop& stop) {

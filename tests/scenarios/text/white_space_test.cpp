@@ -34,7 +34,7 @@ TEST(WhiteSpace, NamesNoBreakSpacesWhereYamlNeedsASpace) {
 TEST(WhiteSpace, AllowsTabsInBlocksAndInJson) {
   EXPECT_EQ(first_error("- run: |-\n    if x; then\n    \ty\n  next: 1\n"), "");
   EXPECT_EQ(first_error("{\n\t\"a\": 1\n}"), "");
-  EXPECT_THAT(first_error("a: |\n  x\nb:\n\tc: 1\n"), StartsWith("4:1 a tab in the indentation"));
+  EXPECT_THAT(first_error("a: |\n  x\nb:\n\tc: 1\n"), StartsWith("4:1 the indentation contains a tab"));
 }
 
 }  // namespace white_space_test
