@@ -58,7 +58,7 @@ std::string read_release(const SeenProgram& broker, const BrokerProperties& prop
   const std::string reason = named.is_given ? "Camunda " + named.value + " has no profile" : "the files name no release of Camunda";
   const Place place = named.is_given || image == nullptr ? named.place : image->place;
   deployment.profile = {"camunda-" + release, assumed(reason) + " (--chart-version)", place};
-  deployment.warnings.push_back({place, reason + ", so the scenario assumes " + release + "; --chart-version names another"});
+  deployment.warnings.push_back({place, reason + ", so the scenario assumes " + release + ". Choose another with --chart-version"});
   return {};
 }
 
@@ -93,9 +93,8 @@ void assume_number(const char* what, const Brokers& brokers, const ImportInputs&
   const bool may_be_missing = !first.pods.empty() || !first.configuration.missing.empty();
   number = {may_be_missing ? std::min(3, processes) : 1, may_be_missing ? assumed("the chart's default") : "Zeebe's default"};
   if (inputs.topology != nullptr || (processes == 1 && first.pods.empty())) return;
-  const std::string advice = first.pods.empty() ? "" : "; since Camunda 8.8 it is in a ConfigMap: add what 'kubectl get configmaps -o json' prints";
-  warnings.push_back({first.replicas.place,
-                      std::string("no variable and no configuration says the ") + what + ": taken for " + std::to_string(number.value) + advice});
+  const std::string advice = first.pods.empty() ? "" : ". Since Camunda 8.8 it is in a ConfigMap, so add the output of 'kubectl get configmaps -o json'";
+  warnings.push_back({first.replicas.place, std::string("the files do not set the ") + what + ", so the scenario assumes " + std::to_string(number.value) + advice});
 }
 
 std::string summary_of(const Deployment& deployment) {
@@ -167,14 +166,14 @@ Result<Brokers> choose_brokers(const std::vector<SeenProgram>& programs, Errors&
     if (product.rank != ProductRank::main)
       return fail_at_limit(program->replicas.place, fmt::format("the files describe {} and {}; give only those of one cluster", product.title, title));
     if (program->label("tier") != "control-plane")
-      warnings.push_back(
-          {program->replicas.place, fmt::format("{} ({}) is left out: the scenario describes {}", title, shown_name(program->name), product.title)});
+      warnings.push_back({program->replicas.place,
+                          fmt::format("{} ({}) is left out, because the scenario describes {}", title, shown_name(program->name), product.title)});
   }
   std::erase_if(members, [&](const SeenProgram* program) { return program->runs.product != &product; });
   std::erase_if(others, [&](const SeenProgram* program) { return program->runs.product != &product || !only_stores(*program); });
   if (!others.empty() && !product.members.voters.empty())
     warnings.push_back(
-        {others.front()->replicas.place, fmt::format("the {} brokers of {} do not vote, so they are left out: the scenario describes the {}",
+        {others.front()->replicas.place, fmt::format("the {} brokers of {} do not vote, so they are left out. The scenario describes the {}",
                                                      processes_of(others), product.title, product.members.voters)});
   if (processes_of(members) > 2000) return fail(Place{}, "more than 2,000 brokers; at most 2,000 are simulated");
   return members;
@@ -226,8 +225,8 @@ Result<void> finish_brokers(const ImportInputs& inputs, Deployment& deployment) 
   if (inputs.topology != nullptr)
     if (auto taken = take_topology(*inputs.topology, deployment); !taken) return taken;
   if (deployment.replication.value > deployment.brokers.value)
-    return fail(deployment.replication.place, "a replication of " + std::to_string(deployment.replication.value) +
-                                                  " needs as many brokers; there are " + std::to_string(deployment.brokers.value));
+    return fail(deployment.replication.place, "a replication factor of " + std::to_string(deployment.replication.value) +
+                                                  " needs at least as many brokers, but the cluster has " + std::to_string(deployment.brokers.value));
   if (deployment.has_raft_groups) warn_of_replication(deployment, "a replication of");
   return {};
 }

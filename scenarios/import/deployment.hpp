@@ -116,7 +116,7 @@ struct Deployment {
   Said<std::string> compression{};        // "gzip" or "snappy"; empty: none.
   Said<std::optional<int>> probe_s{};     // How long a probe lets a broker start.
   ImportedRequests requests{};            // Of each broker.
-  Said<std::string> platform{"kubernetes", "read: a Helm chart's values, or kubectl's lists"};
+  Said<std::string> platform{"kubernetes", "read: Helm values or the output of kubectl"};
   std::vector<ImportedSetting> settings{};  // Use `set_key` to add one.
   std::vector<UnreadSetting> unread{};      // The scenario lists them in a comment, and each gets a warning.
   Said<broker::Partitions> replicas{};      // The brokers of each partition, by Zeebe's numbers. Empty: round robin.

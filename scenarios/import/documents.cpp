@@ -173,7 +173,7 @@ Result<void> ImportSize::add(const SourceFile& file) {
   bytes_ += file.text.size();
   values_ += count_values(file.text);
   if (is_first || (bytes_ <= 2 * most_import_bytes && values_ <= most_file_values)) return {};
-  return fail(Place{file.name, 0, 0}, fmt::format("the files up to this one have more than {} together; give only the resources of one cluster",
+  return fail(Place{file.name, 0, 0}, fmt::format("together, the files up to this one exceed {}; give only the resources of one cluster",
                                                   values_ > most_file_values ? "2,000,000 values" : "32 MiB"));
 }
 

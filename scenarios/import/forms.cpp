@@ -179,7 +179,7 @@ std::string without_wrapping(const std::string& text) {
 
 Errors why_not_read(const FileOfForm& read, const Catalogs& catalogs) {
   const Place start{read.file->name, 1, 1};
-  if (read.form == Form::nines) return {{start, "this is a file of nines, so there is nothing to import; 'nines run' reads a scenario"}};
+  if (read.form == Form::nines) return {{start, "this is already a nines file, so there is nothing to import. Use 'nines run' to run a scenario"}};
   if (is_log(read.file->text)) return {{start, "this is a log of incidents, not a deployment; 'nines fit' reads it"}};
   if (describes_deployment(form_of({start.file, without_line_prefixes(as_utf8(read.file->text))}, catalogs)))
     return {{start, "each line begins with the prefix of a log, such as a time or the name of a service; remove it"}};
@@ -187,17 +187,19 @@ Errors why_not_read(const FileOfForm& read, const Catalogs& catalogs) {
       describes_deployment(form_of({start.file, without_wrapping(as_utf8(read.file->text))}, catalogs)))
     return {{start, "the lines of this file are wrapped, as in a copy from a terminal; give the original file"}};
   if (as_utf8(read.file->text).find_first_not_of(" \t\r\n") == std::string::npos) return {{{read.file->name, 0, 0}, "the file is empty"}};
-  if (std::filesystem::path(read.file->name).filename() == ".env") return {{start, "give only the Compose file; it finds the .env next to it"}};
+  if (std::filesystem::path(read.file->name).filename() == ".env")
+    return {{start, "give only the Compose file. The .env next to it is read automatically"}};
   if (!read.documents && basename_of(start.file).starts_with("helmfile") && read.file->text.find("{{") != std::string::npos)
     return {{read.documents.error().front().place,
              "this file is a template, which nines does not render; " + rendering_advice("helmfile -f " + as_shell_word(start.file) + " template")}};
   if (!read.documents) return read.documents.error();
   if (read.documents->size() == 1 && is_specific_to_chart(read.documents->front()))
     if (auto values = read_values(*read.file); !values) return values.error();
-  Errors errors{{start,
-                 "this file is of no known form; nines imports Helm values, Kubernetes resources, Compose files, a broker's application.yaml, "
-                 "/v2/topology, 'zbctl status', Kafka's server.properties, 'kafka-topics --describe' and eksctl's ClusterConfig. For the values of "
-                 "another chart, import the output of 'helm template'"}};
+  Errors errors{
+      {start,
+       "the format of this file is not recognised. nines imports Helm values, Kubernetes resources, Compose files, a broker's application.yaml, "
+       "/v2/topology, 'zbctl status', Kafka's server.properties, 'kafka-topics --describe' and eksctl's ClusterConfig. For the values of "
+       "another chart, import the output of 'helm template'"}};
   const auto values = find_chart_values(*read.file, catalogs);
   if (!values && read.documents->front().kind == Node::Kind::map)
     errors.push_back({values.error().front().place, "if it is meant as Helm values: " + values.error().front().what});
@@ -263,7 +265,7 @@ Result<Deployment> read_values_with(const SortedFiles& sorted, const Lists& list
     deployment->warnings.insert(
         deployment->warnings.begin(),
         {{sorted.values.front()->name, 1, 1},
-         "these could be the values of any chart; they are taken for those of Camunda's, whose brokers then have its defaults"});
+         "these values could belong to any chart. The scenario assumes Camunda's chart, with its default settings for the brokers"});
   const auto has_storage = read_seen_storage(programs, inputs.catalogs, *deployment);
   if (!has_storage) return fail(has_storage.error());
   if (*has_storage) {
@@ -290,13 +292,12 @@ tl::unexpected<Errors> no_brokers(const SortedFiles& sorted, const Lists& lists,
   if (sorted.resources.empty())
     return fail(sorted.nodes.zones.place, "this file describes only nodes; also give the Helm values or the rendered manifests of the cluster");
   if (lists.sets.empty() && lists.others.empty())
-    return fail(Place{},
-                "none of " + std::to_string(lists.pods.size()) +
-                    " pods is a broker of Zeebe (label app.kubernetes.io/component: zeebe-broker): give what 'kubectl get pods -n NAMESPACE -o json' "
-                    "prints, or the Helm values");
+    return fail(Place{}, "none of " + std::to_string(lists.pods.size()) +
+                             " pods is a Zeebe broker (label app.kubernetes.io/component: zeebe-broker). Give the output of 'kubectl get pods -n "
+                             "NAMESPACE -o json', or the Helm values");
   return fail(sorted.resources.front().place,
               "none of these resources runs a broker of Camunda, or " + other_products_said() +
-                  ". If an operator makes the pods, give what 'kubectl get nodes,statefulsets,pods,configmaps -o json' prints");
+                  ". If an operator creates the pods, give the output of 'kubectl get nodes,statefulsets,pods,configmaps -o json'");
 }
 
 // With Elasticsearch or OpenSearch, all parts of a backup need one id, which the user supplies. The brokers' own schedule is meant for a relational
@@ -311,15 +312,15 @@ void drop_partial_backups(Deployment& deployment) {
       std::any_of(deployment.components.begin(), deployment.components.end(), needs_no_id))
     return;
   deployment.unread.push_back({"the schedule of backups", every->value.value, every->value.place,
-                               "it does not back up Elasticsearch or OpenSearch, so it is no backup that can be restored; if a job of yours backs up "
+                               "it does not back up Elasticsearch or OpenSearch, so the cluster cannot be restored from it. If your own job backs up "
                                "all parts, give 'operations.backup.every'"});
   deployment.settings.erase(every);
 }
 
 Result<void> check_files_of_kafka(const SortedFiles& sorted, const ImportSettings& settings, Deployment& deployment) {
   if (!settings.profile.empty() && deployment.has_raft_groups)
-    return fail(Place{}, sorted.kafka.empty() ? "these files describe no Kafka, so they cannot have the profile " + settings.profile
-                                              : "some files are of Kafka, and others of another product; import them separately");
+    return fail(Place{}, sorted.kafka.empty() ? "these files do not describe Kafka, so they cannot have the profile " + settings.profile
+                                              : "some files describe Kafka, and others describe another product; import them separately");
   if (!sorted.compose.empty() || deployment.platform.value == "kubernetes")
     for (const Node& server : sorted.kafka.servers)
       deployment.unread.push_back(
@@ -340,7 +341,7 @@ Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile
   if (!brokers) return fail(brokers.error());
   // Nodes that exist say more than the configuration that made them.
   if (!lists->nodes.empty() && !sorted.nodes.regions.empty())
-    warnings.push_back({std::exchange(sorted.nodes, {}).zones.place, "this file is not read, because the list of nodes says more"});
+    warnings.push_back({std::exchange(sorted.nodes, {}).zones.place, "this file is not read, because the list of nodes is more detailed"});
   add_listed_nodes(lists->nodes, settings, sorted.nodes);
   if (!lists->nodes.empty() || !sorted.nodes.regions.empty()) settings.known_nodes = &sorted.nodes;
   const ImportInputs inputs{files, settings, catalogs, sorted.applications, sorted.topology ? &*sorted.topology : nullptr, &sorted.kafka};
@@ -348,7 +349,7 @@ Result<Deployment> read_sorted(SortedFiles& sorted, const std::vector<SourceFile
     return fail(sorted.compose.front().place, "this is a Compose file, and other files describe Kubernetes; import them separately");
   if (!sorted.values.empty() && !brokers->empty() && brokers->front()->runs.is_zeebe())
     return fail(brokers->front()->replicas.place,
-                "these brokers are also described by the Helm values in " + basename_of(sorted.values.front()->name) + "; give only one of both");
+                "these brokers are also described by the Helm values in " + basename_of(sorted.values.front()->name) + "; give only one of the two");
   auto deployment = !sorted.values.empty()                            ? read_values_with(sorted, *lists, *programs, inputs)
                     : !sorted.compose.empty()                         ? read_compose(sorted.compose, read_neighbour, inputs)
                     : !brokers->empty()                               ? read_manifests(*brokers, *programs, *lists, inputs)
@@ -449,13 +450,13 @@ std::string_view name_of(Form form) {
     case Form::helm_values: return "a file of Helm values";
     case Form::manifests: return "a file of Kubernetes resources";
     case Form::compose: return "a Compose file";
-    case Form::application: return "the configuration of a broker or of another program";
+    case Form::application: return "the configuration of a broker or of another service";
     case Form::topology: return "the topology of a running cluster";
     case Form::eksctl: return "a configuration of eksctl";
     case Form::kafka: return "a file of Kafka";
     case Form::kustomization: return "a kustomization";
   }
-  return "of no known form";
+  return "in an unknown format";
 }
 
 Errors other_forms_than_values(const std::vector<SourceFile>& files, const Catalogs& catalogs) {
@@ -499,7 +500,7 @@ Result<Deployment> with_kafka_data(ImportSettings settings, const std::function<
   if (is_only_controllers) settings.profile.clear();
   auto first = read(settings);
   if (first && is_only_controllers && first->profile.value != kafka_controllers_profile)
-    return fail(Place{}, std::string("these files describe no controllers of Kafka in containers, so they cannot have the profile ") +
+    return fail(Place{}, std::string("these files describe no Kafka controllers in containers, so they cannot have the profile ") +
                              std::string(kafka_controllers_profile));
   if (!first || is_only_controllers || first->topics.empty() || !first->has_raft_groups) return first;
   settings.profile = kafka_partitions_profile;
@@ -526,7 +527,8 @@ Result<Deployment> read_kubectl(const std::vector<SourceFile>& files, const Impo
   }
   if (!errors.empty()) return fail(std::move(errors));
   auto deployment = read_sorted(sorted, files, settings, catalogs, {});
-  if (deployment) deployment->origin = "Imported by 'nines import kubectl" + names_of_files(files) + "': the cluster as it ran then.";
+  if (deployment)
+    deployment->origin = "Imported by 'nines import kubectl" + names_of_files(files) + "'. It describes the cluster as it was running at that time.";
   return deployment;
 }
 

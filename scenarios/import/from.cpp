@@ -209,7 +209,7 @@ Errors options_not_in(const Basis& stored, const std::vector<Setting>& settings)
     const bool needs_files = is_import_key(setting.path) && !is_short_name(setting.path);
     if (needs_files && std::none_of(stored.options.begin(), stored.options.end(), is_it))
       errors.push_back({{fmt::format("--set {}={:.200}", setting.path, setting.value), 0, 0},
-                        "a result holds the imported scenario, not the files: set this for the original scenario"});
+                        "a stored result contains the imported scenario, but not the files. Set this on the original scenario instead"});
   }
   return errors;
 }

@@ -112,13 +112,14 @@ std::string counted(int number, const char* noun) { return std::to_string(number
 std::string why_zones_do_not_do(const Deployment& deployment, int zones) {
   const int replication = deployment.replication.value, regions = static_cast<int>(deployment.regions.size());
   if (deployment.spread.value != Spread::zone && deployment.spread.value != Spread::scheduler)
-    return deployment.flaw_of_spread.empty() ? std::string() : "; " + deployment.flaw_of_spread;
+    return deployment.flaw_of_spread.empty() ? std::string() : ". The reason is that " + deployment.flaw_of_spread;
   if (regions > 1) return {};
   if (zones < replication)
-    return "; " + counted(replication, "replica") + " over " + counted(zones, "zone") +
-           (zones % 2 == 0 && replication % 2 == 1 ? ", an even number," : "") + " leave too few";
+    return ". With " + counted(replication, "replica") + " in " + counted(zones, "zone") +
+           (zones % 2 == 0 && replication % 2 == 1 ? " (an even number)" : "") + ", too few replicas remain";
   if (deployment.brokers.value % zones != 0)
-    return "; " + counted(deployment.brokers.value, "broker") + " are no multiple of " + counted(zones, "zone") + (zones % 2 == 0 ? ", an even number" : "");
+    return ". The " + counted(deployment.brokers.value, "broker") + " cannot be spread evenly over " + counted(zones, "zone") +
+           (zones % 2 == 0 ? ", an even number" : "");
   return {};
 }
 
@@ -167,12 +168,12 @@ Errors warnings_of(const Layout& layout, const Deployment& deployment) {
   Errors warnings;
   const int partitions = deployment.partitions.value;
   if (!layout.nodes_are_shared_evenly)
-    warnings.push_back(
-        {{},
-         "some nodes hold more brokers than others, which no scenario can say: each broker is given a node of its own, and a node's loss takes one"});
+    warnings.push_back({{},
+                        "some nodes run more brokers than others, which a scenario cannot express. The scenario gives each broker its own node, so a "
+                        "node failure stops only one broker"});
   const std::set<std::string> used(layout.zone_of.begin(), layout.zone_of.end());
   if (used.size() == 1 && deployment.brokers.value > 1) {
-    warnings.push_back({deployment.spread.place, "all brokers stand in the zone " + *used.begin() + ": its loss stops everything"});
+    warnings.push_back({deployment.spread.place, "all brokers run in the zone " + *used.begin() + ", so an outage of that zone stops the whole cluster"});
     return warnings;
   }
   if (!deployment.has_raft_groups) return warnings;
@@ -185,17 +186,18 @@ Errors warnings_of(const Layout& layout, const Deployment& deployment) {
     most = lost;
     worst = zone;
   }
-  const std::string order =
-      layout.spread == Spread::scheduler && used.size() > 2 && deployment.brokers.value > deployment.replication.value ? "with the zones in turn, " : "";
+  const std::string order = layout.spread == Spread::scheduler && used.size() > 2 && deployment.brokers.value > deployment.replication.value
+                                ? "if the brokers are placed round-robin over the zones, "
+                                : "";
   if (most > 0 && used.size() > 1)
     warnings.push_back({deployment.spread.place, order + "the loss of the zone " + worst + " stops " + std::to_string(most) + " of " +
-                                                     counted(partitions, "partition") + (zones_that_do > 1 ? ", and it is not the only one" : "") +
+                                                     counted(partitions, "partition") + (zones_that_do > 1 ? ", and it is not the only such zone" : "") +
                                                      why_zones_do_not_do(deployment, static_cast<int>(used.size()))});
   if (deployment.regions.size() < 2) return warnings;
   for (const auto& region : deployment.regions)
     if (const int lost = lost_with(layout, region.name); lost > 0) {
       warnings.push_back({deployment.replication.place, "the loss of the region " + region.name + " stops " + std::to_string(lost) + " of " +
-                                                            counted(partitions, "partition") + " until people intervene"});
+                                                            counted(partitions, "partition") + " until operators intervene"});
       break;
     }
   return warnings;

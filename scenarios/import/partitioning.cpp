@@ -50,7 +50,7 @@ Errors read_named_zones(BrokerLookup& lookup, const BrokerProperty& scheme, Depl
     auto zone = read_named_zone(lookup, path, *name);
     if (!zone) return zone.error();
     if (std::any_of(zones.begin(), zones.end(), [&](const ImportedZone& other) { return other.name == zone->name; }))
-      return {{name->place, "the zone '" + zone->name + "' is there twice"}};
+      return {{name->place, "the zone '" + zone->name + "' is listed twice"}};
     brokers += zone->brokers;
     replicas += zone->replicas;
     zones.push_back(std::move(*zone));
@@ -58,11 +58,11 @@ Errors read_named_zones(BrokerLookup& lookup, const BrokerProperty& scheme, Depl
   if (zones.empty())
     return {{scheme.place, scheme.label + ": zone-aware needs a list of zones with name, numberOfBrokers, numberOfReplicas and priority"}};
   if (brokers > 2000 || replicas > 15)
-    return {{scheme.place, fmt::format("the zones have {} brokers and {} replicas together; at most 2000 and 15 are simulated", brokers, replicas)}};
+    return {{scheme.place, fmt::format("the zones have {} brokers and {} replicas in total; at most 2000 and 15 are simulated", brokers, replicas)}};
   Errors errors;
   for (const auto& [said, sum] : {std::pair(&deployment.brokers, brokers), std::pair(&deployment.replication, replicas)}) {
     if (said->is_given && said->value != sum)
-      errors.push_back({said->place, fmt::format("{} is {}, but the zones have {} together; remove it or make it agree", said->how.text(), said->value, sum)});
+      errors.push_back({said->place, fmt::format("{} is {}, but the zones add up to {}. Remove it or correct it", said->how.text(), said->value, sum)});
     *said = {sum, scheme.how + ": the sum over its zones", zones.front().place, true};
   }
   deployment.named_zones = {std::move(zones), scheme.how, scheme.place, true};
@@ -146,7 +146,7 @@ void add_spare_pool(ImportedPool pool, Deployment& deployment) {
   pool.use = PoolUse::others;
   pool.name = "others";
   pool.nodes = deployment.brokers.value;
-  pool.nodes_how = assumed("one more for each broker, for the other programs");
+  pool.nodes_how = assumed("one more for each broker, for the other services");
   for (const ImportedRegion& region : deployment.regions) pool.zones.push_back(region.name + "/*");
   deployment.pools.push_back(std::move(pool));
 }
@@ -194,14 +194,15 @@ Errors place_in_named_zones(const ImportedPool& pool, Spread spread, const Cloud
   deployment.replicas = {broker::zone_aware(members, deployment.partitions.value), named.how, named.place, true};
   deployment.spread = {is_in_turn ? Spread::zone : Spread::node,
                        named.how + (is_in_turn ? ", and volume claims pin each broker to a zone" : ": each zone has its own brokers"), named.place, true};
-  deployment.regions_how = named.how + (settings.regions.empty() ? "; " + assumed("what is a region follows from the zones' names (--region)") : "; --region");
+  deployment.regions_how = named.how + (settings.regions.empty() ? "; " + assumed("the regions are inferred from the zone names (--region)") : "; --region");
   deployment.regions_place = named.place;
   std::erase_if(deployment.unread, [](const UnreadSetting& setting) { return setting.advice == zones_advice; });
   const cost::PriceBook* book = find_cloud(catalogs, cloud.name);
   for (const PlacedZone& one : *placed)
     if (settings.regions.empty() && one.is_region && (book == nullptr || cost::find_region(*book, one.region) == nullptr))
       deployment.warnings.push_back(
-          {one.zone->place, "the zone '" + one.zone->name + "' is taken for a region at an unknown distance; name one region for each zone, or one for all, with --region"});
+          {one.zone->place, "the zone '" + one.zone->name +
+                                "' is treated as a region at an unknown distance. Name one region for each zone, or one for all, with --region"});
   return {};
 }
 

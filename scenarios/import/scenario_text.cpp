@@ -58,7 +58,8 @@ void write_topology(const Deployment& deployment, Page& page) {
   for (const auto& region : deployment.regions)
     page.line("    - {name: " + name_in_yaml(region.name) + ", zones: [" + names_of(region.zones) + "]}", deployment.regions_how, deployment.regions_place);
   if (!deployment.assumed_regions.empty())
-    page.line("  assumedRegions: [" + names_of(deployment.assumed_regions) + ']', assumed("their distances rule nothing out (--region)"));
+    page.line("  assumedRegions: [" + names_of(deployment.assumed_regions) + ']',
+              assumed("the distances between these regions never rule out a design (--region)"));
   page.line("  nodePools:");
   for (const auto& pool : deployment.pools) {
     page.line("    " + pool.name + ":");
@@ -109,7 +110,7 @@ void write_placement(const Deployment& deployment, const Layout& layout, Page& p
   const auto number_of = [&](int broker) { return layout.number_of.empty() ? broker : layout.number_of[static_cast<std::size_t>(broker)]; };
   page.line("  placement:",
             deployment.replicas.value.empty()
-                ? "where the brokers stand follows no rule of a scenario's; behind each partition are Zeebe's numbers of its brokers"
+                ? "no placement rule matches this layout. The comment after each partition lists Zeebe's ids of its brokers"
                 : deployment.replicas.how,
             deployment.replicas.place);
   page.line("    fixed:");
@@ -167,7 +168,7 @@ void write_cluster(const Deployment& deployment, const Layout& layout, Page& pag
   for (const Said<std::string>& topic : deployment.topic_lines) page.line("    - " + topic.value, topic.how, topic.place);
   if (find_key(deployment, "cluster.load") == nullptr)
     page.line("  load: {processInstances: 10/s, payload: 0.5KiB, assumed: 10/s}",
-              assumed("nothing that was read says what clients do; put your own"));
+              assumed("the files do not describe the load, so replace this with your own"));
   write_components(deployment, page);
 }
 
@@ -204,7 +205,7 @@ void settle_history(Deployment& deployment) {
   if (has_load || !has_disks || !has_retention)
     std::erase_if(deployment.settings, [](const ImportedSetting& setting) { return setting.key == "cluster.history.instancesPerDay"; });
   if (has_disks && has_load && !has_retention)
-    set_key(deployment, "cluster.history.retention", {"unlimited", assumed("no retention was read, and Camunda deletes nothing by default")});
+    set_key(deployment, "cluster.history.retention", {"unlimited", assumed("the files set no retention, and Camunda deletes nothing by default")});
   if (has_disks && (has_load || find_key(deployment, "cluster.history.instancesPerDay") != nullptr)) return;
   const auto is_history = [](const ImportedSetting& setting) { return setting.key.starts_with("cluster.history."); };
   for (const ImportedSetting& setting : deployment.settings)
@@ -235,7 +236,7 @@ std::string file_and_line_of(const Place& place) { return place.file.empty() ? "
 void write_unread(Deployment& deployment, Page& page) {
   const auto is_large = [](const UnreadSetting& setting) { return setting.bearing == Bearing::large; };
   if (!deployment.missing.empty() || std::ranges::any_of(deployment.unread, is_large))
-    page.line("unread:", "the verdict names these; remove those that you have dealt with");
+    page.line("unread:", "The verdict lists these settings. Remove each one when you have dealt with it.");
   for (const Error& missing : deployment.missing) page.line("  - " + json_text("the values that " + file_and_line_of(missing.place) + " refers to"));
   for (const UnreadSetting& setting : deployment.unread) {
     if (!is_large(setting)) continue;
@@ -245,7 +246,7 @@ void write_unread(Deployment& deployment, Page& page) {
     deployment.warnings.push_back({setting.place, fmt::format("{} is not read{}", what, advice)});
   }
   if (std::ranges::all_of(deployment.unread, is_large)) return;
-  page.line("", "These settings were not read, so the answers do not reflect them:");
+  page.line("", "These settings were not read, so the results do not reflect them:");
   for (const UnreadSetting& setting : deployment.unread) {
     if (is_large(setting)) continue;
     const std::string where = setting.place.file.empty() ? "" : file_and_line_of(setting.place) + ' ';
@@ -319,16 +320,17 @@ void take_compression(const Node& value, const std::string& how, Deployment& dep
   if (word == "gzip" || word == "snappy")
     deployment.compression = {word, how, value.place, true};
   else if (word != "none" && !word.empty())
-    deployment.warnings.push_back({value.place, "the compression '" + first_word(value.text) + "' is none of NONE, GZIP and SNAPPY; it is left out"});
+    deployment.warnings.push_back({value.place, "the compression '" + first_word(value.text) + "' is not NONE, GZIP or SNAPPY, so it is ignored"});
 }
 
 void warn_of_replication(Deployment& deployment, const std::string& key) {
   const auto& replication = deployment.replication;
   if (replication.value == 2)
     deployment.warnings.push_back(
-        {replication.place, key + " 2: both replicas must run, so a partition stops twice as often as with 1; 3 stands a loss"});
+        {replication.place,
+         key + " 2: both replicas must be up, so a partition stops twice as often as with 1 replica. With 3 replicas, it survives the loss of one"});
   if (replication.value == 1 && deployment.brokers.value > 1)
-    deployment.warnings.push_back({replication.place, key + " 1: a broker's loss stops its partitions, and a disk's loss loses their data"});
+    deployment.warnings.push_back({replication.place, key + " 1: if a broker fails, its partitions stop. If its disk fails, their data is lost"});
 }
 
 Result<ImportedScenario> imported_scenario(Deployment& deployment) {
@@ -340,11 +342,12 @@ Result<ImportedScenario> imported_scenario(Deployment& deployment) {
   deployment.warnings.insert(deployment.warnings.end(), more.begin(), more.end());
   const auto replicas = static_cast<std::size_t>(deployment.partitions.value) * static_cast<std::size_t>(deployment.replication.value);
   if (lists_replicas(deployment, layout) && replicas > most_fixed_replicas)
-    return fail(deployment.partitions.place, std::to_string(replicas) + " replicas stand where no rule of a scenario's puts them; at most " +
-                                                 std::to_string(most_fixed_replicas) + " can be written one by one");
+    return fail(deployment.partitions.place, std::to_string(replicas) + " replicas are placed in a way that no placement rule describes; at most " +
+                                                 std::to_string(most_fixed_replicas) + " can be listed individually");
   Page page;
   page.line("", deployment.origin);
-  page.line("", "Behind each line stands where it comes from; 'assumed' marks what nobody has said. All values: nines validate THIS-FILE --explain");
+  page.line("",
+            "Each comment gives the source of its value, and 'assumed' marks a guess. To see all values, run: nines validate THIS-FILE --explain");
   page.line("apiVersion: nines/v1");
   page.line("kind: Scenario");
   page.line("metadata:");
@@ -360,7 +363,7 @@ Result<ImportedScenario> imported_scenario(Deployment& deployment) {
   write_costs(deployment, page);
   if (deployment.loses_disk.value) {
     page.line("faults:");
-    page.line("  node-replacement: {effect: replace}", deployment.loses_disk.how + ": no volume outlives the node", deployment.loses_disk.place);
+    page.line("  node-replacement: {effect: replace}", deployment.loses_disk.how + ": the data is lost with the node", deployment.loses_disk.place);
   }
   write_unread(deployment, page);
   return ImportedScenario{page.text(), page.sources(), page.comments()};

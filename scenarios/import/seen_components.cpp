@@ -68,7 +68,7 @@ class ComponentFinder {
     ImportedComponent storage = seen("secondaryStorage", kind);
     if (storage.replicas == 1)
       deployment_.warnings.push_back({storage.place, std::string(kind == "opensearch" ? "OpenSearch" : "Elasticsearch") +
-                                                         " runs once: its node's loss takes Operate, Tasklist and queries along"});
+                                                         " has only one node. If it fails, Operate, Tasklist and queries fail too"});
     int with_data = 0;
     for (const SeenProgram* nodes : programs_named(programs_, "secondaryStorage", kind))
       if (has_search_role(*nodes, "data")) with_data += nodes->replicas.value;
@@ -79,7 +79,7 @@ class ComponentFinder {
   void add_storage(const UsedByBrokers& used) {
     const auto& [kind, how, place, is_given] = used.storage;
     if (kind == "none") {
-      deployment_.warnings.push_back({place, "no secondary storage is configured: Operate, Tasklist and queries have nothing to read"});
+      deployment_.warnings.push_back({place, "no secondary storage is configured, so Operate, Tasklist and queries have nothing to read"});
       return add({.name = "secondaryStorage", .on = false, .kind = {}, .how = how, .place = place});
     }
     if (kind == "rdbms") return add(database(used));
@@ -92,8 +92,10 @@ class ComponentFinder {
   // Up to 8.7, each component is a program of its own.
   void add_separate_programs() {
     ImportedComponent gateway = seen("gateway");
-    if (gateway.replicas == 1) deployment_.warnings.push_back({gateway.place, "one gateway: clients are cut off while it is replaced"});
-    add(gateway.on ? gateway : ImportedComponent{.name = "gateway", .kind = {}, .how = "read: no gateway runs, so the brokers are", .runs = "brokers"});
+    if (gateway.replicas == 1)
+      deployment_.warnings.push_back({gateway.place, "there is only one gateway, so clients cannot connect while it is replaced"});
+    add(gateway.on ? gateway
+                   : ImportedComponent{.name = "gateway", .kind = {}, .how = "read: there is no separate gateway, so it runs in the brokers", .runs = "brokers"});
     for (const char* name : {"operate", "tasklist", "identity"}) add(seen(name));
     const bool has_identity = deployment_.components.back().on;
     for (const auto& [name, kind] : {std::pair("identityProvider", "keycloak"), std::pair("database", "postgresql")}) {
@@ -137,7 +139,7 @@ class ComponentFinder {
     deployment_.management_identity = {!identity.on ? "none" : keycloak.on ? "bundled" : "external", reason.how, reason.place, true};
     if (!identity.on || !keycloak.on) return;
     if (database.replicas == 1)
-      deployment_.warnings.push_back({database.place, "Keycloak's PostgreSQL runs once: nobody can log in while it is down"});
+      deployment_.warnings.push_back({database.place, "Keycloak's PostgreSQL has only one instance, so nobody can log in while it is down"});
     if (!is_used) return;
     for (ImportedComponent& one : deployment_.components)  // One Keycloak serves both clusters.
       if (one.name == "identityProvider" && one.runs == "process")

@@ -71,7 +71,7 @@ Result<Node> tree_of_status(const SourceFile& file) {
     rest.remove_prefix(rest.starts_with("\r\n") ? 2 : rest.empty() ? 0 : 1);
     const Place place{file.name, static_cast<int>(number), static_cast<int>(std::min(line.find_first_not_of(" \t"), line.size())) + 1};
     if (line.find("Cluster size:") != std::string_view::npos && root.find("clusterSize") != nullptr)
-      return fail(place, "a second status; a file holds one");
+      return fail(place, "this is a second status, but a file may contain only one");
     add_status_line(trimmed_status(line), place, root, brokers);
   }
   put(root, "brokers", std::move(brokers));
@@ -91,7 +91,7 @@ void close_gaps(Node& root, RunningTopology& topology) {
   const int size = topology.brokers.value;
   if (std::cmp_not_equal(by_id.size(), size) || by_id.begin()->first < 0 || by_id.rbegin()->first < size) return;
   topology.warnings.push_back(
-      {by_id.rbegin()->second->place, "the ids of the brokers have gaps, as after the removal of a region; the scenario numbers them from 0"});
+      {by_id.rbegin()->second->place, "the ids of the brokers have gaps, as after the removal of a region. The scenario numbers them from 0"});
   int number = 0;
   for (const auto& [id, broker] : by_id) put(*broker, "nodeId", scalar_node(std::to_string(number++), broker->place));
 }
@@ -106,7 +106,7 @@ Result<broker::Partitions> listed_replicas(const Node& root, RunningTopology& to
     Said<int> id;  // The JSON of gRPC leaves out a 0.
     asked.whole("nodeId", 0, topology.brokers.value - 1, id);
     if (asked.errors().empty() && !seen.insert(id.value).second)
-      asked.error(broker.place, "the broker " + std::to_string(id.value) + " is there twice");
+      asked.error(broker.place, "the broker " + std::to_string(id.value) + " is listed twice");
     if (!asked.errors().empty()) return fail(std::move(asked.errors()));
     for (const Node& partition : items_below(broker, {"partitions"})) {
       Asked of_partition(partition, {});
@@ -120,7 +120,8 @@ Result<broker::Partitions> listed_replicas(const Node& root, RunningTopology& to
       if (sick == nullptr && (is_word(role, "inactive") || (!health.empty() && !is_word(health, "healthy")))) sick = &partition;
     }
   }
-  if (sick != nullptr) topology.warnings.push_back({sick->place, "this replica is not healthy now; the scenario begins with a healthy cluster"});
+  if (sick != nullptr)
+    topology.warnings.push_back({sick->place, "this replica is currently unhealthy, but the scenario starts with a healthy cluster"});
   return partitions;
 }
 
@@ -147,7 +148,7 @@ void keep_replicas(broker::Partitions listed, const Node& brokers, RunningTopolo
     for (broker::Assignment& replica : listed[p]) replica.priority = priority--;
   }
   if (!is_usual)
-    topology.replicas = {std::move(listed), origin_of(brokers, "brokers; assumed: today's leaders are the preferred ones"), brokers.place, true};
+    topology.replicas = {std::move(listed), origin_of(brokers, "brokers; assumed: the current leaders are the preferred ones"), brokers.place, true};
 }
 
 void read_hosts(const Node& root, RunningTopology& topology) {
@@ -156,7 +157,7 @@ void read_hosts(const Node& root, RunningTopology& topology) {
   for (auto broker = brokers.rbegin(); broker != brokers.rend(); ++broker) {
     if (!text_below(*broker, {"version"}).empty()) version = broker->find("version");
     if (const Node* host = broker->find("host"); host != nullptr && (host->text.ends_with(".svc") || host->text.find(".svc.") != std::string::npos))
-      topology.is_on_kubernetes = {true, origin_of(*host, "the host is a service of Kubernetes"), host->place, true};
+      topology.is_on_kubernetes = {true, origin_of(*host, "the host is a Kubernetes service"), host->place, true};
   }
   if (version != nullptr) topology.version = {version->text, origin_of(*version, "version " + shown_name(version->text)), version->place, true};
 }
@@ -179,14 +180,14 @@ void read_regions(const Node& root, RunningTopology& topology) {
   if (std::all_of(site_of.begin(), site_of.end(), fits))
     topology.regions = {count, origin_of(scalar_node({}, place), "the namespaces of the hosts"), place, true};
   else
-    topology.warnings.push_back({place, "the brokers belong to " + std::to_string(count) + " services; the scenario does not use this for their places"});
+    topology.warnings.push_back({place, "the brokers belong to " + std::to_string(count) + " services, but the scenario does not use them to place the brokers"});
 }
 
 Result<Node> tree_of_topology(const SourceFile& file) {
   if (is_status_text(as_utf8(file.text))) return tree_of_status(file);
   auto documents = read_documents(file);
   if (!documents) return fail(std::move(documents.error()));
-  if (documents->size() > 1) return fail((*documents)[1].place, "a second topology; a file holds one");
+  if (documents->size() > 1) return fail((*documents)[1].place, "this is a second topology, but a file may contain only one");
   return std::move(documents->front());
 }
 
@@ -211,7 +212,7 @@ Result<RunningTopology> read_topology(const SourceFile& file) {
   Asked asked(*root, {});
   const auto read = [&](const char* key, int most, Said<int>& out) {
     asked.whole(key, 1, most, out);
-    if (asked.find(key) == nullptr) asked.error(root->place, std::string("the topology has no ") + key + "; give the whole answer");
+    if (asked.find(key) == nullptr) asked.error(root->place, std::string("the topology has no ") + key + "; give the whole response");
   };
   read("clusterSize", 2000, topology.brokers);
   read("partitionsCount", 20'000, topology.partitions);
@@ -235,7 +236,8 @@ Result<void> take_topology(const RunningTopology& topology, Deployment& deployme
   const auto take = [&](const Said<int>& running, Said<int>& configured, const char* what) {
     if (configured.is_given && configured.value != running.value)
       deployment.warnings.push_back({configured.place, std::string("the ") + what + " is " + std::to_string(configured.value) + " here and " +
-                                                           std::to_string(running.value) + " in the running cluster; the scenario has the latter"});
+                                                           std::to_string(running.value) +
+                                                           " in the running cluster. The scenario uses the value of the running cluster"});
     configured = running;
   };
   take(topology.partitions, deployment.partitions, "number of partitions");

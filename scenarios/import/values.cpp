@@ -21,7 +21,7 @@ void find_duplicates(const Node& node, Errors& errors) {
   for (const auto& entry : node.entries) {
     if (!seen.insert(entry.key).second)
       errors.push_back(
-          {entry.place, (entry.value.kind == Node::Kind::missing ? "this key" : "the key '" + first_word(entry.key) + '\'') + " is there twice"});
+          {entry.place, (entry.value.kind == Node::Kind::missing ? "this key" : "the key '" + first_word(entry.key) + '\'') + " is listed twice"});
     find_duplicates(entry.value, errors);
   }
   for (const Node& item : node.items) find_duplicates(item, errors);
@@ -87,7 +87,7 @@ Result<Node> parse(const SourceFile& file, std::size_t nodes, const char* noun, 
 }  // namespace
 
 Result<Node> read_values(const SourceFile& file, AliasBudget* aliases) {
-  auto root = parse(file, most_chart_values, "file of values", "leave it out where the chart's defaults are meant", aliases);
+  auto root = parse(file, most_chart_values, "file of values", "to use the chart's defaults, leave the file out", aliases);
   if (!root) return root;
   if (root->kind != Node::Kind::map) return fail(root->place, "a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'");
   Errors errors;
@@ -99,7 +99,7 @@ Result<Node> read_values(const SourceFile& file, AliasBudget* aliases) {
 bool has_too_many_values(std::string_view text) { return measure_yaml(text, most_chart_values, text.size()).values > most_chart_values; }
 
 Result<Node> read_list(const SourceFile& file, AliasBudget* aliases) {
-  return parse(file, 1'000'000, "list of kubectl", "write it by 'kubectl get nodes -o json'", aliases);
+  return parse(file, 1'000'000, "list of kubectl", "create it with 'kubectl get nodes -o json'", aliases);
 }
 
 void lay_over(Node& under, const Node& over) { merge(under, over, false); }

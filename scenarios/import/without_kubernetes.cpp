@@ -29,15 +29,16 @@ Result<void> place_on_own_machines(const ImportInputs& inputs, Deployment& deplo
   rules.regions = {std::max(1, static_cast<int>(settings.regions.size())), "--region"};
   if (inputs.topology != nullptr && inputs.topology->regions.is_given && settings.regions.empty()) {
     rules.regions = inputs.topology->regions;
-    deployment.warnings.push_back({rules.regions.place, "the brokers alternate between " + std::to_string(rules.regions.value) +
-                                                            " namespaces, so the scenario assumes as many regions; --region names the real ones"});
+    deployment.warnings.push_back(
+        {rules.regions.place, "the brokers alternate between " + std::to_string(rules.regions.value) +
+                                  " namespaces, so the scenario assumes one region for each. Name the real regions with --region"});
   }
   rules.cloud = choose_cloud(CloudSigns{{}, region_of(rules.scheduling, deployment, inputs.catalogs)}, settings, inputs.catalogs);
   if (Errors errors = place_on_assumed_nodes(rules, settings, inputs.catalogs, deployment); !errors.empty()) return fail(std::move(errors));
   if (settings.nodes != inputs.settings.nodes) deployment.pools.front().nodes_how = assumed("one for each broker (--nodes)");
   if (brokers > 1 && deployment.named_zones.value.empty())
     deployment.warnings.push_back(worded_error(deployment.brokers.place,
-                                               "the files do not say where the brokers run; the scenario assumes that they are spread over "
+                                               "the files do not say where the brokers run, so the scenario assumes that they are spread over "
                                                "machines and zones" +
                                                    as_hint(" (--zones, --nodes, --region, --machine)")));
   return {};
@@ -51,9 +52,10 @@ void place_on_one_machine(const ImportSettings& settings, const Place& place, De
       {.zones = {region + "/a"}, .nodes = 1, .nodes_how = "read: Compose runs all services on one machine", .type = {settings.machine, "--machine"}}};
   deployment.pools.front().nodes_place = place;
   deployment.spread = {deployment.brokers.value == 1 ? Spread::zone : Spread::none, "read: Compose runs all services on one machine", place, true};
-  if (deployment.brokers.value > 1) deployment.warnings.push_back({place, "all brokers run on one machine: replication does not help when it fails"});
+  if (deployment.brokers.value > 1)
+    deployment.warnings.push_back({place, "all brokers run on one machine, so replication does not help when that machine fails"});
   if (settings.zones || settings.nodes || settings.regions.size() > 1)
-    deployment.warnings.push_back({{}, "--zones, --nodes and further regions have no effect: Compose runs all services on one machine"});
+    deployment.warnings.push_back({{}, "--zones, --nodes and additional regions have no effect, because Compose runs all services on one machine"});
 }
 
 void name_unread_keys(const SeenProgram& broker, Deployment& deployment) {
@@ -67,7 +69,7 @@ void name_unread_keys(const SeenProgram& broker, Deployment& deployment) {
 }
 
 void choose_disk(const Catalogs& catalogs, Deployment& deployment) {
-  deployment.disk_bytes = {0x1p35, assumed("the files do not say it")};
+  deployment.disk_bytes = {0x1p35, assumed("the files do not specify it")};
   choose_catalogs(catalogs, deployment, {}, {});
 }
 
@@ -113,7 +115,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
     place_on_one_machine(inputs.settings, brokers->front()->replicas.place, deployment);
   } else {
     deployment.warnings.push_back({deployment.brokers.place, "the files start " + std::to_string(services) + " of " + std::to_string(size) +
-                                                                 " brokers; the scenario assumes that the others run on other machines"});
+                                                                 " brokers. The scenario assumes that the others run on other machines"});
     if (auto placed = place_on_own_machines(inputs, deployment); !placed) return fail(std::move(placed.error()));
   }
   name_unread_keys(*brokers->front(), deployment);
@@ -125,7 +127,7 @@ Result<Deployment> read_compose(const std::vector<Node>& documents, const ReadNe
 
 Result<Deployment> read_plain_kafka(const ImportInputs& inputs) {
   Deployment deployment;
-  deployment.platform = {"vm", assumed("Kafka's own files do not say it")};
+  deployment.platform = {"vm", assumed("Kafka's own files do not specify it")};
   MadeNodes made;
   std::vector<SeenProgram> programs = programs_of_plain_files(*inputs.kafka, made);
   choose_kafka_partitions(programs);
@@ -155,11 +157,11 @@ Result<void> read_static_pods(const Brokers& members, const DataVolume& volume, 
   if (auto read = read_brokers(members, {}, inputs, deployment); !read) return read;
   if (deployment.brokers.value == 1)
     deployment.warnings.push_back(
-        {place, "a static pod lists only the members that existed when its node joined; if there are more, give the file of the last node"});
+        {place, "a static pod lists only the members that existed when its node joined. If there are more, give the file of the last node"});
   ImportSettings settings = inputs.settings;
   if (std::exchange(settings.known_nodes, nullptr) != nullptr)
     deployment.unread.push_back(
-        {"the list of nodes", {}, place, "to place the members, also give what 'kubectl get pods -n kube-system -o json' prints"});
+        {"the list of nodes", {}, place, "to place the members, also give the output of 'kubectl get pods -n kube-system -o json'"});
   if (auto placed = place_on_own_machines({inputs.files, settings, inputs.catalogs}, deployment); !placed) return placed;
   fit_pods_on_nodes({}, settings, inputs.catalogs, deployment);
   choose_disk_under(volume, inputs.catalogs, deployment);
@@ -177,12 +179,12 @@ Result<Deployment> read_without_places(const ImportInputs& inputs) {
   if (topology != nullptr) deployment.brokers = topology->brokers;
   if (!deployment.brokers.is_given && !deployment.partitions.is_given && !deployment.replication.is_given)
     return fail(place,
-                "this configuration does not say the size of the cluster; add camunda.cluster.size, or also give the Compose file, the "
-                "manifests or the answer of /v2/topology");
+                "this configuration does not set the size of the cluster; add camunda.cluster.size, or also give the Compose file, the "
+                "manifests or the response of /v2/topology");
   for (const auto& [number, what] : {std::pair(&deployment.brokers, "size of the cluster"), std::pair(&deployment.partitions, "number of partitions"),
                                      std::pair(&deployment.replication, "replication")})
     if (!number->is_given && topology == nullptr)
-      deployment.warnings.push_back({place, std::string("the configuration does not say the ") + what + "; Zeebe's default is 1, unless a variable sets it"});
+      deployment.warnings.push_back({place, std::string("the configuration does not set the ") + what + ". Zeebe's default is 1, unless a variable sets it"});
   // Unless a setting names the secondary storage, the answers are about the brokers only.
   if (deployment.components.front().place.file.empty()) deployment.components.clear();
   deployment.platform = {"kubernetes", assumed("Camunda's recommended platform")};

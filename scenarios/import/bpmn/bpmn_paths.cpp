@@ -99,7 +99,7 @@ class Paths {
     for (std::size_t flow = 0; flow < carried_.size(); ++flow)
       if (!is_back(flow)) visits.flows[flow] += carried_[flow];
     note_defaults(visits);
-    if (errors_.empty() && work_left_ <= 0) report(0, "the loops of {} are too entangled to count; give shares to fewer of them");
+    if (errors_.empty() && work_left_ <= 0) report(0, "the loops of {} are too complex to count; give shares to fewer of them");
     if (!errors_.empty()) return fail(std::move(errors_));
     return visits;
   }
@@ -346,7 +346,7 @@ class Paths {
         if (edges_[flow].single > 0) single_loops.insert(edges_[flow].head);
       if (!step.is_endless) continue;
       if (!step.has_no_exit) {
-        report(at, "the loop at {} never ends with these shares; the share of the way back must be below 1");
+        report(at, "the loop at {} never ends with these shares; the share of the flow that loops back must be below 1");
       } else if (scope_.can_be_interrupted) {
         single_loops.insert(at);
       } else {

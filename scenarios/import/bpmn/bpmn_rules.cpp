@@ -94,7 +94,8 @@ class Targets {
       return error(fmt::format("is the name of {} elements; write an id instead, such as '{}' or '{}'", found->second.size(),
                                displayed(target.label->id), displayed(other.label->id)));
     }
-    if (target.value == nullptr) return error("is no branch of a decision; give the share to a flow that leaves a gateway, or to a boundary event");
+    if (target.value == nullptr)
+      return error("is not a branch of a decision; give the share to a flow that leaves a gateway, or to a boundary event");
     if (!given_.insert(target.value).second && *target.value != value) return error("already has another number from an earlier rule; give only one");
     *target.value = value;
     return std::nullopt;

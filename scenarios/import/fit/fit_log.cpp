@@ -20,7 +20,7 @@ namespace {
 constexpr std::size_t few_faults = 10;  // Below this number, Garwood's limits are more than a factor of 4 apart.
 constexpr std::size_t most_fitted_modes = 1000;
 constexpr const char* addition_comment =
-    "# The catalogue's failure modes count in addition. Switch off those that the log covers, as in 'node-loss: off'.\n";
+    "# The catalogue's failure modes still apply as well. Switch off those that the log covers, as in 'node-loss: off'.\n";
 
 std::string fit_time(double s) { return analysis::human_time(s, 3); }
 
@@ -33,9 +33,9 @@ std::string downtime_like(double s, double of_log) {
 
 // "they give 6 h, the log has 4 h (50 % more)"
 std::string missed_by(double of_modes, double of_log) {
-  if (of_log <= 0) return fmt::format("they give {}, the log has none", downtime_like(of_modes, 0));
+  if (of_log <= 0) return fmt::format("they give {}, but the log has none", downtime_like(of_modes, 0));
   const double ratio = of_modes / of_log;
-  return fmt::format("they give {}, the log has {} ({})", downtime_like(of_modes, of_log), downtime_like(of_log, of_log),
+  return fmt::format("they give {}, but the log has {} ({})", downtime_like(of_modes, of_log), downtime_like(of_log, of_log),
                      ratio >= 3 ? fmt::format("{:.0f} times as much", ratio) : fmt::format("{:.0f} % {}", std::abs(ratio - 1) * 100, ratio > 1 ? "more" : "less"));
 }
 
@@ -119,7 +119,7 @@ class LogFitter {
           "with '--column element=NAME'");
     if (stated.elements.value_or(exposure_.elements) != exposure_.elements ||
         std::abs(seconds(stated.window.value_or(exposure_.window)) / seconds(exposure_.window) - 1) > 0.01)
-      warn(fmt::format("the file covers {} for {}; that counts, and not --elements and --window", analysis::counted(exposure_.elements, "elements"),
+      warn(fmt::format("the file covers {} for {}, which overrides --elements and --window", analysis::counted(exposure_.elements, "elements"),
                        fit_time(seconds(exposure_.window))));
     if (span() > exposure_.window)
       return refuse("the log spans " + number_text(std::ceil(seconds(span()) / 864) / 100) + " days, more than --window");
@@ -191,7 +191,7 @@ class LogFitter {
                                 out_.of_log.elements_s > 0 ? "" : "the log has no faults, and ", request_.catalog_name, scope_word(),
                                 Enum<failure::Effect>::word(exposure_.effect)));
     if (sorted_.single.size() > update_most_faults)
-      return refuse(fmt::format("the log has more than {} faults, which is enough for rates of its own; leave out --update", update_most_faults));
+      return refuse(fmt::format("the log has more than {} faults, which is enough to estimate rates from the log alone; leave out --update", update_most_faults));
     updated_ = updated_modes();
     std::erase_if(modes_, [](const FittedMode& mode) { return !mode.shared_scope; });
     double least = 0;
@@ -226,12 +226,12 @@ class LogFitter {
   void warn_of_records(const std::vector<IncidentRecord>& faults) {
     const auto has_no_length = [](const IncidentRecord& record) { return record.end == record.start; };
     if (const auto first = std::find_if(records_.begin(), records_.end(), has_no_length); first != records_.end())
-      warn(fmt::format("records of no length ({}) count as no fault. If they were short outages, give them a length",
+      warn(fmt::format("zero-length records ({}) do not count as faults. If they were short outages, give them a duration",
                        std::count_if(first, records_.end(), has_no_length)),
            first->line);
     const auto is_midnight = [](const IncidentRecord& fault) { return fault.lacks_time_of_day || fault.start % std::chrono::days{1} == 0ns; };
     if (!sorted_.shared.empty() && std::all_of(faults.begin(), faults.end(), is_midnight))
-      warn("the log has days without times, so faults of different elements on one day count as simultaneous", sorted_.shared.front().line);
+      warn("the log has dates without times of day, so faults of different elements on one day count as simultaneous", sorted_.shared.front().line);
   }
 
   void warn_of_window() {
@@ -240,41 +240,41 @@ class LogFitter {
     constexpr std::size_t full_page = 50;  // Statuspage lists no more incidents.
     if (are_too_close(log_.listed, listed_share) || (log_.listed == full_page && listed_share < 1 - fit_tolerance))
       warn(
-          fmt::format("the {} incidents in the file span only {} of a window of {}. If the feed lists only the latest ones, the rates are too low: "
-                      "shorten --window",
+          fmt::format("the {} incidents in the file span only {} of a window of {}. If the feed lists only the latest ones, the rates are too low, "
+                      "so shorten --window",
                       log_.listed, fit_time(seconds(log_.listed_span)), fit_time(window_s)));
     else if (are_too_close(sorted_.single.size() + sorted_.shared.size(), seconds(span()) / window_s))
-      warn(fmt::format("the records span only {} of a window of {}. If older ones were cut off, the rates are too low: shorten --window",
+      warn(fmt::format("the records span only {} of a window of {}. If older ones were cut off, the rates are too low, so shorten --window",
                        fit_time(seconds(span())), fit_time(window_s)));
   }
 
   void warn_of_downtime() {
     const FitDowntime &log = out_.of_log, &modes = out_.of_modes;
     if (log.elements_s <= 0)
-      return warn(
-          fmt::format("the log has no faults, so these are the rates of the catalogue {}, updated by the quiet time. They give {} of downtime in "
-                      "that time, where the log has none",
-                      request_.catalog_name, fit_time(modes.elements_s)));
+      return warn(fmt::format(
+          "the log has no faults, so these are the rates of the catalogue {}, updated with the fault-free time. They give {} of downtime in "
+          "that time, where the log has none",
+          request_.catalog_name, fit_time(modes.elements_s)));
     if (std::abs(modes.elements_s / log.elements_s - 1) > fit_tolerance) {
       const bool is_shared = !sorted_.shared.empty() && modes.elements_s > log.elements_s;
-      const char* why = !updated_.empty() ? "Updated rates also rest on the catalogue, and keep its durations"
-                        : is_shared       ? "A shared mode stops all elements, also where the log has only most of them"
+      const char* why = !updated_.empty() ? "Updated rates also depend on the catalogue, and keep its durations"
+                        : is_shared       ? "A shared mode stops all elements, even if only most of them failed in the log"
                                           : "Failure modes overlap at random, and scenarios limit their rates";
-      warn(fmt::format("the modes miss the log's downtime: {}. {}", missed_by(modes.elements_s, log.elements_s), why));
+      warn(fmt::format("the fitted modes do not match the log's downtime: {}. {}", missed_by(modes.elements_s, log.elements_s), why));
     }
     // Independent faults overlap now and then, even if they did not in the log. That only matters if they do so for much of their time.
     const bool is_missed = log.majority_s > 0 ? std::abs(modes.majority_s / log.majority_s - 1) > fit_tolerance
                                               : modes.majority_s > fit_tolerance * log.elements_s / static_cast<double>(exposure_.elements);
     if (is_missed && (updated_.empty() || log.majority_s > 0))
-      warn(fmt::format("the modes miss the time with {} down: {}. To replay the log as it happened, use it as 'faults.trace'", majority_text(),
-                       missed_by(modes.majority_s, log.majority_s)));
+      warn(fmt::format("the fitted modes do not match the time with {} down: {}. To replay the log as it happened, use it as 'faults.trace'",
+                       majority_text(), missed_by(modes.majority_s, log.majority_s)));
   }
 
   void warn_of_groups() {
     const auto groups = groups_beyond_chance(sorted_.single, exposure_);
     if (!groups) return;
     warn(fmt::format("up to {} of the {} elements failed together, in {} with {:.0f} % of the downtime. The modes let them fail independently, which "
-                     "loses a quorum too seldom. If they share a rack or a zone, fit those records with that --scope",
+                     "underestimates how often a quorum is lost. If they share a rack or a zone, fit those records with that --scope",
                      groups->largest, exposure_.elements, analysis::counted(groups->count, "events"), 100 * groups->down_s / out_.of_log.elements_s),
          groups->line);
   }

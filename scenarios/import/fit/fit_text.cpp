@@ -63,8 +63,8 @@ std::string fitted_duration_lines(const FittedMode& mode) {
   if (mode.sigma <= 0) return fmt::format("    duration: {}\n", fit_duration(mode.median_s));
   // With two or three records, the limits of the mean can be too wide to be useful.
   const bool is_bounded = mode.mean_low >= 0.01 && mode.mean_high <= 100;
-  return lognormal_line(mode.median_s, mode.sigma) + (is_bounded ? duration_range_line(mode.mean_low, mode.mean_high)
-                                                                 : "    # The mean duration is not bounded by so few records: no durationRange.\n");
+  return lognormal_line(mode.median_s, mode.sigma) +
+         (is_bounded ? duration_range_line(mode.mean_low, mode.mean_high) : "    # There are too few records to bound the mean duration, so durationRange is omitted.\n");
 }
 
 // The catalogue's duration, so that the entry is complete in a scenario without the catalogue. Empty for a law that the built-in ones do not use.
@@ -91,9 +91,9 @@ std::string catalog_arrival_line(const failure::Mode& mode) {
 std::string fitted_source(const FittedMode& mode, const Exposure& exposure) {
   std::string source = fmt::format("fitted to {}: {} of {}{}", exposure.log, analysis::counted(mode.faults, "faults"),
                                    mode.shared_scope ? "most of " : "", exposure_text(exposure));
-  if (mode.without_length > 0) source += fmt::format("; without {} of no length", analysis::counted(mode.without_length, "records"));
-  if (mode.open > 0) source += fmt::format("; {} still open, so durations are at least these", mode.open);
-  if (mode.faults == 1) source += "; one record says nothing of how durations scatter";
+  if (mode.without_length > 0) source += fmt::format("; excluding {} of zero length", analysis::counted(mode.without_length, "records"));
+  if (mode.open > 0) source += fmt::format("; {} still open, so the durations are lower bounds", mode.open);
+  if (mode.faults == 1) source += "; one record does not show how durations vary";
   return source;
 }
 
@@ -121,14 +121,15 @@ std::string comment_lines(const std::string& text) {
 }
 
 std::string fit_heading(const Exposure& exposure) {
-  return comment_lines(fmt::format("Fitted to {}: {}. Rates and mean durations have 95 % limits.", in_double_quotes(exposure.log), exposure_text(exposure)));
+  return comment_lines(
+      fmt::format("Fitted to {}: {}. Rates and mean durations have 95 % confidence limits.", in_double_quotes(exposure.log), exposure_text(exposure)));
 }
 
 std::string fitted_entries(const std::vector<FittedMode>& modes, const Exposure& exposure, const std::vector<failure::Mode>& catalog) {
   std::string out;
   for (const FittedMode& mode : modes) {
     if (mode.faults == 0) {
-      out += fmt::format("  # {}: {}, none of any length\n", mode.name, analysis::counted(mode.without_length, "records"));
+      out += fmt::format("  # {}: {}, all of zero length\n", mode.name, analysis::counted(mode.without_length, "records"));
       continue;
     }
     out += entry_head(mode.name, mode.shared_scope.value_or(exposure.scope), exposure.effect, {mode.rate_low, mode.rate, mode.rate_high});
@@ -144,7 +145,7 @@ std::string updated_entries(const std::vector<UpdatedMode>& modes, const Exposur
   std::string out;
   for (const UpdatedMode& updated : modes) {
     const failure::Mode& mode = updated.mode;
-    const std::string source = fmt::format("{} a year in the catalogue {}, updated by {}: {}; the duration is the catalogue's",
+    const std::string source = fmt::format("{} per year in the catalogue {}, updated by {}: {}; the duration is the catalogue's",
                                            rate_with_range(updated.prior), catalog, exposure.log, exposure_text(exposure));
     out += entry_head(mode.name, mode.scope, mode.effect, updated.rate) + catalog_arrival_line(mode) + catalog_duration_lines(mode);
     out += fmt::format("    evidence: {}\n    source: {}\n", is_measured(updated) ? "measured" : "assumed", in_double_quotes(source));
@@ -153,8 +154,10 @@ std::string updated_entries(const std::vector<UpdatedMode>& modes, const Exposur
 }
 
 std::string update_offer(const std::vector<UpdatedMode>& modes, const std::string& catalog) {
-  std::string out = comment_lines(fmt::format(
-      "The log has few faults, so its limits are wide. With --update, nines fit prints these rates of the catalogue {} instead, updated by the log:", catalog));
+  std::string out =
+      comment_lines(fmt::format("The log has few faults, so the confidence limits are wide. With --update, nines fit prints these rates of the "
+                                "catalogue {} instead, updated by the log:",
+                                catalog));
   for (const UpdatedMode& updated : modes)
     out += fmt::format("#   {} from {} to {} a year\n", updated.mode.name, rate_with_range(updated.prior), rate_with_range(updated.rate));
   return out;

@@ -127,7 +127,7 @@ ConfigurationValue Configurations::find(const ConfigurationKey& key) {
   for (const char* maker : {"SealedSecret", "ExternalSecret"})
     for (const std::span<const Node> documents : {documents_, std::span<const Node>(*given_), std::span<const Node>(neighbours_of(key.place).loose)})
       if (key.kind == "Secret" && !configurations_called(documents, maker, key).empty())
-        return {.reason = fmt::format("the Secret is made from the {}", maker)};
+        return {.reason = fmt::format("the Secret is generated from the {}", maker)};
   return {.reason = "neither the given files nor those next to this one have that " + key.kind, .is_absent = true};
 }
 

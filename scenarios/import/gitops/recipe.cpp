@@ -227,7 +227,7 @@ class LayerMerger {
     if (!documents) return miss(layer, place, documents.error().front().what, "correct the file");
     for (const Node& values : *documents) {
       if (hides_what_matters(values))
-        miss(layer, place, "they are encrypted", "keep the settings that are no secrets in a plain file");
+        miss(layer, place, "they are encrypted", "keep the non-secret settings in an unencrypted file");
       else if (values.find("sops") == nullptr)
         add(layer, values);
     }
@@ -256,9 +256,8 @@ class LayerMerger {
     if (!found.text) {
       if (key.is_optional && found.is_absent) return note_absence(layer, key.place);
       return miss(layer, key.place, found.reason,
-                  key.kind == "Secret"
-                      ? "give a Secret of that name too, with only the settings that are no secrets ('values.yaml: {}' if there are none)"
-                      : "give the file that has it too");
+                  key.kind == "Secret" ? "give a Secret of that name too, with only the non-secret settings ('values.yaml: {}' if there are none)"
+                                       : "give the file that has it too");
     }
     const Node& text = *found.text;
     if (!layer.target.empty()) return add(layer, single_value(text));

@@ -139,8 +139,9 @@ Lookup Repository::find(const Reference& reference) {
     if (found.file == nullptr && found.obstacle.empty()) continue;
     if (found.file != nullptr && name != names.front() && top_of(resolved(name)).is_of_git)
       warnings_.push_back(
-          {reference.place, fmt::format("this path counts from the top of a repository, and this repository has no such file; nines reads {}",
-                                        shown_name(found.file->name, 200))});
+          {reference.place,
+           fmt::format("this path is relative to the root of a repository, but this repository has no such file. nines reads {} instead",
+                       shown_name(found.file->name, 200))});
     break;
   }
   if (found.file == nullptr) return found;

@@ -166,8 +166,7 @@ void warn_of_unknown_keys(const Node& values, const ChartDefaults& chart, const 
     warnings.push_back({entry.place, "the chart of " + release + " has no key '" + (section.empty() ? "" : section + '.') + first_word(entry.key) +
                                          "' and ignores it" + (near.empty() ? "" : "; did you mean '" + near + "'?")});
   });
-  if (count > most_warnings)
-    warnings.push_back({last, "the chart ignores " + std::to_string(count - most_warnings) + " more keys that it does not have"});
+  if (count > most_warnings) warnings.push_back({last, "the chart ignores " + std::to_string(count - most_warnings) + " more unknown keys"});
 }
 
 }  // namespace nines::scenarios

@@ -159,11 +159,11 @@ tl::unexpected<Errors> nothing_found(const Node& values) {
   for (const auto& entry : values.entries) {
     if ((is_of_a_program(entry) && entry.value.find("image") == nullptr) || (entry.key == "camunda" && entry.value.find("cluster") != nullptr))
       return fail(entry.place,
-                  "this is an application.yaml of a broker or a client, not a file of Helm values; the chart takes such a text as "
+                  "this is an application.yaml of a broker or a client, not a file of Helm values; the chart accepts such a text under "
                   "'orchestration.configuration'");
     const std::size_t dot = entry.key.find('.');
     if (dot != std::string::npos && is_own_section(std::string_view(entry.key).substr(0, dot)))
-      return fail(entry.place, "the key '" + first_word(entry.key) + "' has no effect: in a file of values, each part is a level of its own, as in '" +
+      return fail(entry.place, "the key '" + first_word(entry.key) + "' has no effect. In a values file, nest the parts of the key, as in '" +
                                    entry.key.substr(0, dot) + ": {" + first_word(entry.key.substr(dot + 1)) + ": ...}'");
     if (const std::string near = nearest(entry.key, known); !near.empty() && near != entry.key && entry.value.kind == Node::Kind::map)
       return fail(entry.place,
@@ -212,8 +212,8 @@ void read_plain(const Node& document, const SourceFile& file, const Catalogs& ca
     Release& release = releases.back();
     if (is_resource && (kind->text == "ConfigMap" || kind->text == "Secret")) release.layer = Layer::under;
     if (has_both)
-      release.warnings.push_back({release.place, "these are taken for the values of an umbrella chart: Camunda's chart gets only " + release.name +
-                                                     " and 'global', and not the other sections at the top"});
+      release.warnings.push_back({release.place, "these values are read as those of an umbrella chart. Camunda's chart receives only " +
+                                                     release.name + " and 'global', not the other top-level sections"});
   }
 }
 
@@ -255,7 +255,7 @@ Result<std::vector<Release>> releases_of(std::vector<Recipe> recipes, const std:
 Errors why_no_values(const std::vector<Release>& named, const std::vector<Node>& documents) {
   if (named.empty()) return documents.empty() ? Errors() : nothing_found(documents.front()).value();
   Errors errors{{named.front().place, "nothing here belongs to Camunda's chart: " + places_of(named) + (named.size() == 1 ? " sets" : " set") +
-                                          " no values of it. For another chart, import the output of 'helm template'"}};
+                                          " none of its values. For another chart, import the output of 'helm template'"}};
   for (std::size_t i = 0; i < named.size() && i < 5; ++i)
     errors.insert(errors.end(), named[i].other_resources.begin(), named[i].other_resources.end());
   return errors;
@@ -266,7 +266,7 @@ Result<ChartValues> merged_releases(std::vector<Release> releases, ValuesHolder 
   std::copy_if(releases.begin(), releases.end(), std::back_inserter(whole), [](const Release& release) { return release.layer == Layer::whole; });
   if (whole.size() > 1)
     return fail(whole[1].place,
-                "the file has values for several releases of the chart: " + places_of(whole) + "; write those of one release to a file of its own");
+                "the file has values for several releases of the chart: " + places_of(whole) + ". Put the values of one release into a separate file");
   ChartValues out;
   out.holder = holder;
   std::stable_sort(releases.begin(), releases.end(), [](const Release& a, const Release& b) { return a.layer < b.layer; });

@@ -125,9 +125,9 @@ bool is_too_old(const Catalogs& catalogs, const std::string& release) {
 
 std::string no_chart(const Catalogs& catalogs, const std::string& release) {
   const std::vector<std::string> known = chart_versions(catalogs);
-  const std::string readable = ": the import reads those of " + known.front() + " to " + known.back();
+  const std::string readable = ". The import supports the charts of " + known.front() + " to " + known.back();
   return is_too_old(catalogs, release) ? "the chart of Camunda " + harmless(release) + " is too old" + readable
-                                       : "no chart is known of Camunda " + harmless(release) + readable;
+                                       : "there is no known chart for Camunda " + harmless(release) + readable;
 }
 
 Result<std::string> known_release(const std::string& version, const Catalogs& catalogs) {
@@ -135,7 +135,7 @@ Result<std::string> known_release(const std::string& version, const Catalogs& ca
   if (find_chart(catalogs, release) != nullptr) return release;
   const std::string typed = '\'' + shown_name(version, 80) + '\'';
   const bool is_unknown = release.empty() || (release == version && !is_too_old(catalogs, version));
-  return fail(Place{}, is_unknown ? "no chart is known of version " + typed + suggest(version, chart_versions(catalogs))
+  return fail(Place{}, is_unknown ? "there is no known chart with version " + typed + suggest(version, chart_versions(catalogs))
                                   : typed + ": " + no_chart(catalogs, release));
 }
 
@@ -158,7 +158,7 @@ Result<Said<std::string>> choose_release(const ImportSettings& settings, const S
   } else if (tag.node != nullptr) {
     release = {tag.release, origin_of(*tag.node, tag.path + ' ' + first_word(tag.node->text)), tag.node->place, true};
   } else {
-    release = {release_by_keys(values, catalogs), assumed("by the values' keys (--chart-version)")};
+    release = {release_by_keys(values, catalogs), assumed("inferred from the keys of the values (--chart-version)")};
   }
   // An upgrade to the oldest release starts from the one before it, so the gate must read that too.
   const std::string oldest = chart_versions(catalogs).front();
@@ -194,7 +194,7 @@ void remove_later_keys(Node& values, const ChartRelease& release, Errors& warnin
       const Node* value = section.key == later.section && comes_later(later, release) ? section.value.find(later.key) : nullptr;
       if (value == nullptr) continue;
       if (!value->items.empty() || !value->entries.empty())
-        warnings.push_back({value->place, "chart " + shown_name(release.version) + " ignores " + later.path() + ", which came with chart " +
+        warnings.push_back({value->place, "chart " + shown_name(release.version) + " ignores " + later.path() + ", which was added in chart " +
                                               std::string(later.since) + "; " + later.instead});
       std::erase_if(section.value.entries, [&](const Node::Entry& entry) { return entry.key == later.key; });
     }

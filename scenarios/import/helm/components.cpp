@@ -75,7 +75,7 @@ void write_management(const Deployment& deployment, Page& page) {
   page.line("management:");
   const std::string& last = deployment.pools.back().name;
   page.line("  nodePool: " + (last == "storage" ? deployment.pools.front().name : last),
-            last == "programs" ? "the nodes that the values select" : assumed("nothing that was read says where they run"));
+            last == "programs" ? "the nodes that the values select" : assumed("the files do not say where they run"));
   page.line("  manages: [cluster]");
   if (!deployment.management_identity.value.empty())
     page.line("  identity: " + deployment.management_identity.value, deployment.management_identity.how, deployment.management_identity.place);

@@ -45,7 +45,7 @@ void check_sections(const Node& values, const ChartDefaults& chart, const Said<s
     if (has_no_other && release.is_given && release.how != "--chart-version" && basename_of(release.place.file) != "Chart.yaml")
       errors.push_back({entry.place, what + "; the release comes from " + release.how + ", and --chart-version overrides it"});
     else
-      warnings.push_back({entry.place, what + "; --chart-version says for which one these values are"});
+      warnings.push_back({entry.place, what + ". Use --chart-version to say which release these values are for"});
   }
 }
 
@@ -103,17 +103,17 @@ Said<int> read_regions(Asked& asked, const ChartDefaults& chart, Deployment& dep
   if (is_new && is_given("global.multiregion.regions", "1"))
     asked.error(regions.place, "the chart refuses " + base + ".partitioning together with global.multiregion; remove global.multiregion");
   if (index.value >= count)
-    asked.error(index.place, fmt::format("{} counts from 0 to {}, below {}", index_key, count - 1, is_new ? "numberOfZones" : "regions"));
+    asked.error(index.place, fmt::format("{} must be from 0 to {}, one less than {}", index_key, count - 1, is_new ? "numberOfZones" : "regions"));
   if (count > 1 && !deployment.named_zones.value.empty())
-    deployment.unread.push_back({count_key, std::to_string(count), regions.place, "imported is the cluster after the move to named zones"});
+    deployment.unread.push_back({count_key, std::to_string(count), regions.place, "the scenario describes the cluster after the move to named zones"});
   else if (brokers > count && brokers % count != 0)
     deployment.warnings.push_back(
         {deployment.brokers.place,
-         fmt::format("{}.clusterSize {} is no multiple of {} regions: the chart starts {} brokers in each, and the rest never", base, brokers, count,
-                     brokers / count)});
+         fmt::format("{}.clusterSize {} is not a multiple of the {} regions. The chart starts {} brokers in each region, and the others never start",
+                     base, brokers, count, brokers / count)});
   if (const Node* type = asked.find("global.multiregion.installationType"); type != nullptr && type->text != "normal")
-    deployment.warnings.push_back(
-        {type->place, "global.multiregion.installationType '" + first_word(type->text) + "' is an emergency's state; imported is the normal one"});
+    deployment.warnings.push_back({type->place, "global.multiregion.installationType '" + first_word(type->text) +
+                                                    "' is only for emergencies, so the scenario describes the normal installation"});
   return regions;
 }
 
@@ -309,7 +309,7 @@ Result<Deployment> read_followed_values(const std::vector<const SourceFile*>& fi
   Deployment deployment;
   deployment.warnings = std::move(given->warnings);
   deployment.values = values;
-  deployment.origin = "Imported by 'nines import helm" + files_of(files) + "' over the defaults of the chart of Camunda " + name +
+  deployment.origin = "Imported by 'nines import helm" + files_of(files) + "' with the chart defaults of Camunda " + name +
                       (chosen->is_given ? "." : " (assumed; --chart-version).");
   deployment.profile = {"camunda-" + name, chosen->how, chosen->place};
   deployment.version = version_of_brokers(values, *chosen);

@@ -75,12 +75,12 @@ void read_own_elasticsearch(Asked& asked, ImportedComponent& component, Deployme
   }
   if (masters.value + data.value == 1)
     deployment.warnings.push_back(
-        {masters.place, "Elasticsearch runs once (elasticsearch.master.replicaCount): its node's loss takes Operate, Tasklist and queries along"});
+        {masters.place, "Elasticsearch has only one node (elasticsearch.master.replicaCount). If it fails, Operate, Tasklist and queries fail too"});
   if (data.value == 1 && masters.value > 0 && is_on(asked, "elasticsearch.master.masterOnly").value)
     deployment.unread.push_back(single_data_node(data.place));
   if (masters.value + data.value > 0 || masters.how.empty()) return;
   component.on = false;
-  deployment.warnings.push_back({masters.place, "Elasticsearch has no node (elasticsearch.master.replicaCount): the brokers cannot export"});
+  deployment.warnings.push_back({masters.place, "Elasticsearch has no nodes (elasticsearch.master.replicaCount), so the brokers cannot export"});
 }
 
 // The switch that leaves the brokers without an exporter, by zeebe/configmap.yaml and orchestration/_helpers.tpl in the charts' templates.
@@ -98,13 +98,13 @@ void add_storage(Asked& asked, const ChartDefaults& chart, const std::string& ve
   const Said<bool> external = is_on(asked, "global.elasticsearch.external"), own = is_on(asked, "elasticsearch.enabled");
   const bool is_bundled = knows(chart, "elasticsearch.enabled");
   if (own.value && !is_bundled)
-    deployment.warnings.push_back({own.place, "the chart of " + version + " brings no Elasticsearch with it: elasticsearch.enabled has no effect"});
+    deployment.warnings.push_back({own.place, "the chart of " + version + " does not include Elasticsearch, so elasticsearch.enabled has no effect"});
   const Said<std::string> type = named.value.empty() ? storage_in_chart(asked, chart) : named;
   ImportedComponent component{.name = "secondaryStorage", .on = true, .kind = type.value, .replicas = 0, .how = {}, .place = type.place};
   const Said<bool> no_exporter = named.value.empty() && type.value != "rdbms" ? switched_off_exporter(asked, chart.brokers) : Said<bool>{};
   if (no_exporter.value) {
     component = {.name = component.name, .on = false, .kind = {}, .how = no_exporter.how + ": the brokers have no exporter", .place = no_exporter.place};
-    deployment.warnings.push_back({no_exporter.place, "the brokers have no exporter: Operate, Tasklist and queries have nothing to read"});
+    deployment.warnings.push_back({no_exporter.place, "the brokers have no exporter, so Operate, Tasklist and queries have nothing to read"});
   } else if (type.value == "elasticsearch" && own.value && is_bundled && !external.value) {
     read_own_elasticsearch(asked, component, deployment);
   } else if (type.value == "rdbms" || type.value == "opensearch" || type.value == "elasticsearch") {
@@ -114,7 +114,7 @@ void add_storage(Asked& asked, const ChartDefaults& chart, const std::string& ve
     component.on = false;
     component.kind.clear();
     component.how = type.how + ": none is configured";
-    deployment.warnings.push_back({type.place, "no secondary storage is configured: Operate, Tasklist and queries have nothing to read"});
+    deployment.warnings.push_back({type.place, "no secondary storage is configured, so Operate, Tasklist and queries have nothing to read"});
   }
   deployment.components.push_back(std::move(component));
 }
@@ -206,7 +206,7 @@ void add_management(Asked& asked, Deployment& deployment) {
   const Said<bool> identity = is_on(asked, "identity.enabled"), keycloak = is_on(asked, "identityKeycloak.enabled");
   deployment.management_identity.value = !identity.value ? "none" : keycloak.value ? "bundled" : "external";
   deployment.management_identity.how = !identity.value ? identity.how : keycloak.how;
-  if (deployment.management_identity.how.empty()) deployment.management_identity.how = "the chart brings no Keycloak with it";
+  if (deployment.management_identity.how.empty()) deployment.management_identity.how = "the chart does not include Keycloak";
   const auto is_running = [](const ImportedComponent& one) { return one.belongs == Belongs::management && one.on; };
   if (deployment.management_identity.value != "bundled" || std::none_of(deployment.components.begin(), deployment.components.end(), is_running))
     return;
@@ -230,7 +230,8 @@ void read_helm_components(Asked& asked, const ChartDefaults& chart, const std::s
     asked.whole("zeebeGateway.replicas", 0, most_component_replicas, gateways);
     deployment.components.push_back({"gateway", gateways.value > 0, {}, gateways.value, gateways.how});
     deployment.components.back().place = gateways.place;
-    if (gateways.value == 1) deployment.warnings.push_back({gateways.place, "zeebeGateway.replicas 1: clients are cut off while it is replaced"});
+    if (gateways.value == 1)
+      deployment.warnings.push_back({gateways.place, "zeebeGateway.replicas is 1, so clients cannot connect while the gateway is replaced"});
     for (const std::string name : {"operate", "tasklist"}) {
       add_plain(asked, name, name + ".enabled", "", deployment);
       if (ImportedComponent& added = deployment.components.back(); added.on && deployment.regions.size() > 1) added.replicas = 1;
@@ -252,9 +253,10 @@ void read_helm_components(Asked& asked, const ChartDefaults& chart, const std::s
   repeat_components(static_cast<int>(deployment.regions.size()), deployment);
   add_management(asked, deployment);
   if (keycloak.value && !knows(chart, "identityKeycloak.enabled"))
-    deployment.warnings.push_back({keycloak.place, "the chart of " + version + " brings no Keycloak with it: identityKeycloak.enabled has no effect"});
+    deployment.warnings.push_back({keycloak.place, "the chart of " + version + " does not include Keycloak, so identityKeycloak.enabled has no effect"});
   else if (keycloak.value && identity.value && has_own_database(asked).value)
-    deployment.warnings.push_back({keycloak.place, "Keycloak's PostgreSQL runs once (identityKeycloak.enabled): nobody can log in while it is down"});
+    deployment.warnings.push_back(
+        {keycloak.place, "Keycloak's PostgreSQL has only one instance (identityKeycloak.enabled), so nobody can log in while it is down"});
 }
 
 }  // namespace nines::scenarios

@@ -82,7 +82,7 @@ Result<void> check_roles(const Brokers& nodes, const ImportInputs& inputs) {
       if (role != "broker" && role != "controller")
         return fail(roles->place,
                     "Kafka refuses these roles; expected 'broker', 'controller' or "
-                    "'broker,controller', without quotes, brackets or a comment behind them");
+                    "'broker,controller', without quotes, brackets or a trailing comment");
   }
   return {};
 }
@@ -144,7 +144,7 @@ void note_other_settings(const Brokers& brokers, const Brokers& controllers, con
           {"what differs in " + node->name,
            {},
            node->replicas.place,
-           "the scenario has the settings of " + shown_name(nodes->front()->name) + " for all nodes"});
+           "the scenario uses the settings of " + shown_name(nodes->front()->name) + " for all nodes"});
       return;
     }
   }
@@ -191,12 +191,12 @@ void note_topics(const SeenProgram& controller, const std::vector<SeenProgram>& 
   if (weakest != whole.topics.end() && weakest->tolerated() == 0)
     name += "; each restart stops " + (weakest->name.empty() ? "topics" : topic_said(*weakest));
   name += ')';
-  deployment.unread.insert(
-      deployment.unread.begin(),
-      {name,
-       {},
-       controller.replicas.place,
-       "the scenario has only Kafka's controllers; --profile kafka-4 imports its data partitions too"});
+  deployment.unread.insert(deployment.unread.begin(),
+                           {name,
+                            {},
+                            controller.replicas.place,
+                            "the scenario covers only Kafka's controllers. Use --profile kafka-4 to import "
+                            "the data partitions too"});
 }
 
 // Kafka spreads its replicas over all volumes of a broker (JBOD), and a scenario has one disk for each node.
@@ -213,7 +213,7 @@ void join_volumes(const SeenProgram& broker, const Lists& lists, Deployment& dep
   deployment.disk_bytes.how += fmt::format("; the sum of {} volumes", claims.size());
   deployment.warnings.push_back(
       {claims[1].place,
-       fmt::format("the {} volumes of a broker become one disk; set its throughput to their sum",
+       fmt::format("the {} volumes of a broker are modelled as one disk. Set its throughput to their sum",
                    claims.size())});
 }
 
@@ -230,7 +230,7 @@ void add_pool_of_controllers(int count, const Place& place, Deployment& deployme
   for (const ImportedRegion& region : deployment.regions) pool.zones.push_back(region.name + "/*");
   deployment.pools.push_back(std::move(pool));
   set_key(deployment, "cluster.controllers.nodePool",
-          {"controllers", "read: they are no brokers", place, true});
+          {"controllers", "read: the controllers are separate from the brokers", place, true});
 }
 
 // Their pool must be the last one.
@@ -240,13 +240,14 @@ void read_pods_of_controllers(const Brokers& controllers, const Lists& lists, De
   deployment.pools.back().disk_bytes = volume.bytes;
   if (volume.is_lost.value && !deployment.loses_disk.value)
     deployment.warnings.push_back({volume.is_lost.place,
-                                   "the controllers have no persistent volume, and the figures leave that "
-                                   "out: if most of their pods are deleted, the "
+                                   "the controllers have no persistent volume, which the figures ignore. If "
+                                   "most of their pods are deleted, the "
                                    "cluster can lose its topics"});
   if (!volume.is_lost.value && !deployment.lifetime.value.empty())
-    deployment.warnings.push_back({first.replicas.place,
-                                   "the controllers have persistent volumes, but the scenario gives their "
-                                   "data the lifetime of the brokers' data, so it overstates the downtime"});
+    deployment.warnings.push_back(
+        {first.replicas.place,
+         "the controllers have persistent volumes, but the scenario assumes that they lose their data as "
+         "easily as the brokers. This overstates the downtime"});
   std::erase_if(deployment.unread, [&](const UnreadSetting& setting) {
     return setting.name == "the size of the volumes of " + first.name;
   });
@@ -255,8 +256,8 @@ void read_pods_of_controllers(const Brokers& controllers, const Lists& lists, De
   if (processes_of(controllers) > 1 && controllers.size() == 1 &&
       read_pod_scheduling(spec, first.labels, ignored).zone.wish != Wish::hard)
     deployment.warnings.push_back({first.replicas.place,
-                                   "nothing forces the controllers into different zones, which the scenario "
-                                   "assumes (topologySpreadConstraints)"});
+                                   "the scenario assumes that the controllers run in different zones, but no "
+                                   "rule enforces that (topologySpreadConstraints)"});
 }
 
 Said<int> count_of_controllers(const SeenProgram& broker, const Brokers& controllers) {
@@ -289,8 +290,10 @@ Result<void> read_controllers(const SeenProgram& broker, const Brokers& controll
   if (combined > 0 && combined == std::ssize(controllers) && count.value <= deployment.brokers.value)
     return {};
   if (combined > 0)
-    deployment.unread.push_back(
-        {"the role broker of some controllers", {}, count.place, "the scenario has all controllers apart"});
+    deployment.unread.push_back({"the role broker of some controllers",
+                                 {},
+                                 count.place,
+                                 "the scenario runs all controllers separately from the brokers"});
   if (broker.project != nullptr && !controllers.empty()) {
     set_key(
         deployment, "cluster.controllers.nodePool",
@@ -339,7 +342,7 @@ Result<void> finish_kafka(const Brokers& brokers, const std::vector<SeenProgram>
   if (auto read = read_all_topics(first, programs, lists, inputs, deployment); !read) return read;
   join_volumes(first, lists, deployment);
   set_key(deployment, "cluster.placement",
-          {"random", "read: the brokers have no zones as racks", first.replicas.place});
+          {"random", "read: the brokers do not use zones as racks", first.replicas.place});
   if (const Node* kafka = kafka_resource_of(first, lists))
     read_kafka_resource(*kafka, lists, deployment);
   else

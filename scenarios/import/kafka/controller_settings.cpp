@@ -48,8 +48,7 @@ void note_controller_settings(const SeenProgram& broker, const ImportInputs& inp
          {},
          broker.replicas.place,
          "they decide the replicas and partitions of new topics, and from Kafka 4.1 on min.insync.replicas. "
-         "The "
-         "scenario assumes the values of the brokers; give the controllers' files too"});
+         "The scenario assumes the brokers' values. Give the controllers' files too"});
   if (broker.decider == nullptr) return;
   for (const std::string_view setting : broker.decided_settings) {
     const std::optional<ProductValue> own = find_own_value(broker, setting),
@@ -57,7 +56,7 @@ void note_controller_settings(const SeenProgram& broker, const ImportInputs& inp
     if (!own || (used && used->text == own->text)) continue;
     deployment.warnings.push_back(
         {place_in_file(*own, inputs.files),
-         fmt::format("{} is overruled by the controllers, and {} has {}. Set it on the controllers too",
+         fmt::format("the controllers override {}, and {} uses {}. Set it on the controllers too",
                      shown_name(own->name), shown_name(broker.decider->name),
                      used ? "another value" : "Kafka's default")});
   }

@@ -80,9 +80,9 @@ void add_partition(const std::string& line, const Place& place, DescribedTopics&
   const bool is_weaker =
       !ids.empty() && !all.topics.empty() && std::ssize(ids) < kafka_long(all.topics.back().replicas.text);
   if (is_weaker && all.warnings.empty())
-    all.warnings.push_back(
-        {place,
-         "this partition has fewer replicas than its topic, and the scenario gives it those of its topic"});
+    all.warnings.push_back({place,
+                            "this partition has fewer replicas than its topic, but the scenario uses the "
+                            "topic's replication factor for it"});
 }
 
 // People also copy the shell's prompt, and the tool logs warnings between the topics.

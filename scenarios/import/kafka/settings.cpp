@@ -119,7 +119,7 @@ void KafkaSettingsReader::take(const std::string& name, const Node& value, Kafka
   if (is_unlimited || (is_word && are_valid(tried)))
     values = std::move(tried);
   else
-    note({name, value.text, value.place, "a scenario has no such value"});
+    note({name, value.text, value.place, "scenarios do not support this value"});
 }
 
 bool KafkaSettingsReader::are_valid(const KafkaValues& values) {

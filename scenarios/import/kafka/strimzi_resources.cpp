@@ -48,7 +48,8 @@ void read_rack_of_resource(const Node& kafka, Deployment& deployment) {
     set_key(deployment, "cluster.placement",
             {"across-zones", origin_of(*key, "rack.topologyKey"), key->place, true});
   else if (key != nullptr)
-    deployment.unread.push_back({"rack.topologyKey", key->text, key->place, "only zones can be racks here"});
+    deployment.unread.push_back(
+        {"rack.topologyKey", key->text, key->place, "the import supports only zones as racks"});
 }
 
 }  // namespace
@@ -79,7 +80,7 @@ std::vector<WrittenTopic> strimzi_topics(const SeenProgram& broker, const Lists&
     else if (std::ranges::none_of(clusters, owns_it))
       deployment.unread.push_back(
           {"the topic " + text_below(*resource, {"metadata", "name"}), resource->written(), resource->place,
-           "its label strimzi.io/cluster and its namespace name no cluster of these files"});
+           "its label strimzi.io/cluster and its namespace match no cluster in these files"});
   }
   return topics;
 }

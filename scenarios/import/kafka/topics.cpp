@@ -101,7 +101,8 @@ class TopicsReader {
     const auto [known, is_new] = index_of_.emplace(name, topics_.size());
     if (!is_new)
       deployment_.warnings.push_back(
-          {written.name.place, "the topic " + name + " is declared twice; this one counts"});
+          {written.name.place,
+           "the topic " + name + " is declared twice, and the scenario uses this declaration"});
     (is_new ? topics_.emplace_back() : topics_[known->second]) = read;
   }
 
@@ -129,7 +130,7 @@ class TopicsReader {
     const std::int64_t number = read_whole(value->text).value_or(0);
     if (number >= 1 && number <= most)
       return {static_cast<int>(number), origin_of(*value, name), value->place, true};
-    settings_.note({name, value->text, value->place, "a scenario has no such value"});
+    settings_.note({name, value->text, value->place, "scenarios do not support this value"});
     return {usual, assumed("Kafka's default")};
   }
 
@@ -142,7 +143,7 @@ class TopicsReader {
       topic.places.push_back(value.place);
       return;
     }
-    out = {number > most ? most : 1, assumed("the nearest number that is possible"), value.place};
+    out = {number > most ? most : 1, assumed("the nearest valid number"), value.place};
     settings_.note({name, value.text, value.place,
                     fmt::format("expected a whole number from 1 to {} for this cluster", most)});
   }
@@ -232,7 +233,7 @@ class TopicsReader {
     if (said.value != unlimited_retention) return said.value;
     if (topic.retention_bytes > 0) return "365days";  // The size decides.
     settings_.note({said.setting, said.value, said.place,
-                    "a log without a limit has no size; give the retention for which you plan"});
+                    "an unlimited log has no known size, so give the retention that you plan for"});
     return {};
   }
 

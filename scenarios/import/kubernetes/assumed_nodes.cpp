@@ -25,7 +25,8 @@ Errors assume_regions(const BrokerRules& rules, const ImportSettings& settings, 
   const Scheduling& scheduling = rules.scheduling;
   const Cloud& cloud = *rules.cloud.cloud;
   const int count = rules.regions.value, brokers = deployment.brokers.value;
-  if (brokers < count) return {{rules.regions.place, fmt::format("{} regions for {} brokers: some would have no broker", count, brokers)}};
+  if (brokers < count)
+    return {{rules.regions.place, fmt::format("there are {} regions for {} brokers, so some regions would have no broker", count, brokers)}};
   const bool are_named = !settings.regions.empty();
   const std::string own = count > 1 ? "" : scheduling.region.empty() ? region_of_zones(scheduling.zones, catalogs) : scheduling.region;
   std::vector<std::string> names = are_named ? settings.regions : std::vector<std::string>(cloud.regions.begin(), cloud.regions.end());
@@ -43,11 +44,11 @@ Errors assume_regions(const BrokerRules& rules, const ImportSettings& settings, 
   how = zones_are_read        ? How(scheduling.zones_how + "; ")
         : settings.zones      ? How("--zones; ")
         : !rules.pins.empty() ? How(scheduling.zone.how + "; ")
-                              : assumed(std::to_string(zones)) + " zones, which no values tell (--zones); ";
+                              : assumed(std::to_string(zones)) + " zones, because the values do not name any (--zones); ";
   how += are_named                 ? "--region"
          : !own.empty()            ? "the region of its nodes' labels"
          : rules.cloud.how.empty() ? assumed("the region's name (--region)")
-                                   : assumed("a region of ") + std::string(cloud.title) + ", by " + rules.cloud.how + " (--region)";
+                                   : assumed("a region of ") + std::string(cloud.title) + ", based on " + rules.cloud.how + " (--region)";
   if (count > 1) how += "; " + rules.regions.how + ", nodeId = ordinal * " + std::to_string(count) + " + regionId";
   deployment.regions_place = zones_are_read ? scheduling.zones_place : rules.regions.place;
   return {};
@@ -95,7 +96,7 @@ void stand_zone_by_zone(Deployment& deployment) {
       left -= counts[static_cast<std::size_t>(r)].emplace_back(std::min(left, nodes / zones + (z < nodes % zones ? 1 : 0)));
     used += here;
   }
-  split_pool(counts, "of " + std::to_string(nodes) + " nodes of the region: those that hold brokers, zone by zone", deployment);
+  split_pool(counts, "the nodes in this zone that run brokers, out of " + std::to_string(nodes) + " in the region", deployment);
 }
 
 // Gives each broker its own node in the zone of its claim.
@@ -112,11 +113,11 @@ void place_as_pinned(const BrokerRules& rules, const ImportSettings& settings, D
         ++counts[r][z];
       }
   if (const int given = settings.nodes.value_or(used); given != used)
-    deployment.warnings.push_back(
-        {rules.scheduling.zone.place,
-         fmt::format("{} nodes are modelled, not {}: each broker gets its own, because the volume claims do not take the zones in turn", used, given)});
+    deployment.warnings.push_back({rules.scheduling.zone.place, fmt::format("the scenario has {} nodes instead of {}. Each broker gets its own node, "
+                                                                            "because the volume claims are not spread round-robin over the zones",
+                                                                            used, given)});
   split_pool(counts, "one for each broker that is pinned to this zone", deployment);
-  deployment.flaw_of_spread = "the volume claims do not take the zones in turn";
+  deployment.flaw_of_spread = "the volume claims are not spread round-robin over the zones";
 }
 
 void assume_spread(const BrokerRules& rules, Deployment& deployment) {
@@ -127,23 +128,23 @@ void assume_spread(const BrokerRules& rules, Deployment& deployment) {
   const Spread over_zones = scheduling.is_pinned ? Spread::zone : Spread::scheduler;
   deployment.spread = {scheduling.zone.wish == Wish::none ? Spread::node : over_zones, scheduling.zone.how, scheduling.zone.place, scheduling.zone.is_given};
   auto& warnings = deployment.warnings;
-  deployment.flaw_of_spread = "nothing asks for a spread over zones";
+  deployment.flaw_of_spread = "no rule spreads the brokers over zones";
   const std::string advice = !rules.spread_advice.empty() ? rules.spread_advice : "topologySpreadConstraints, topologyKey topology.kubernetes.io/zone";
   if (scheduling.zone.wish == Wish::none && zones > 1 && brokers > 1) {
-    deployment.spread.how += ": neighbours in number share a zone, the worst that it admits";
-    warnings.push_back({scheduling.zone.place, base + ": no spread over zones is asked for: all brokers may stand in one (" + advice + ')'});
+    deployment.spread.how += ", so the worst case applies, in which consecutive brokers share a zone";
+    warnings.push_back({scheduling.zone.place, base + ": no rule spreads the brokers over zones, so they may all run in one zone (" + advice + ')'});
   }
   if (scheduling.zone.wish == Wish::soft)
-    warnings.push_back({scheduling.zone.place, base + ": the spread over zones is a wish: the scheduler may put brokers into one zone all the same" +
+    warnings.push_back({scheduling.zone.place, base + ": the spread over zones is only a preference, so the scheduler may still put brokers into the same zone" +
                                                    (scheduling.has_constraints        ? " (whenUnsatisfiable: DoNotSchedule)"
                                                     : each <= static_cast<int>(zones) ? " (requiredDuringSchedulingIgnoredDuringExecution forbids it)"
                                                                                       : "")});
   if (scheduling.skew > 1)
     warnings.push_back({scheduling.zone.place, base + ": maxSkew " + std::to_string(scheduling.skew) +
-                                                   " lets a zone hold so many brokers more than another; 1 is what a spread needs"});
+                                                   " lets one zone run that many more brokers than another. An even spread needs maxSkew 1"});
   if (scheduling.one_a_zone && each > static_cast<int>(zones))
-    warnings.push_back({scheduling.zone.place, base + ": never two brokers in a zone, and " + std::to_string(each) + " brokers for " +
-                                                   std::to_string(zones) + " zones: some never start"});
+    warnings.push_back({scheduling.zone.place, base + ": the rules allow only one broker per zone, but there are " + std::to_string(each) +
+                                                   " brokers for " + std::to_string(zones) + " zones. Some brokers never start"});
   if (deployment.spread.value == Spread::node && rules.regions.value > 1 && deployment.node_of.empty()) stand_zone_by_zone(deployment);
 }
 
@@ -156,10 +157,11 @@ ImportedPool assumed_machines(const BrokerRules& rules, const ImportSettings& se
   else if (!chosen.machine.value.empty())
     pool.type = chosen.machine;
   else if (chosen.cloud->name == "aws" && camunda != nullptr)
-    pool.type = {std::string(chosen.cloud->machine), assumed("Camunda's reference installation on EKS; values name none (--machine)")};
+    pool.type = {std::string(chosen.cloud->machine),
+                 assumed("as in Camunda's reference installation on EKS, because the values name no machine type (--machine)")};
   else
-    pool.type = {std::string(chosen.cloud->machine), assumed("a usual machine of ") + std::string(chosen.cloud->title) +
-                                                         (chosen.how.empty() ? "" : ", by " + chosen.how) + " (--machine)"};
+    pool.type = {std::string(chosen.cloud->machine), assumed("a typical machine type on ") + std::string(chosen.cloud->title) +
+                                                         (chosen.how.empty() ? "" : ", based on " + chosen.how) + " (--machine)"};
   pool.is_spot = rules.scheduling.nodes.spot;
   return pool;
 }
@@ -171,13 +173,15 @@ void assume_pool(const Scheduling& scheduling, ImportedPool pool, const ImportSe
   pool.nodes_how = settings.nodes       ? "--nodes"
                    : brokers == 1       ? assumed("one node (--nodes)")
                    : camunda == nullptr ? assumed("two for each member, so that its pod can move (--nodes)")
-                                        : assumed("two for each broker, as Camunda's reference installation on EKS (--nodes)");
-  if (scheduling.host.wish == Wish::hard) pool.nodes_how += "; one broker a node, " + scheduling.host.how;
+                                        : assumed("two for each broker, as in Camunda's reference installation on EKS (--nodes)");
+  if (scheduling.host.wish == Wish::hard) pool.nodes_how += "; one broker per node, " + scheduling.host.how;
   if (pool.nodes < brokers)
     deployment.warnings.push_back(
-        {scheduling.host.place, std::to_string(pool.nodes) + " nodes for " + std::to_string(brokers) +
-                                    (scheduling.host.wish == Wish::hard ? " brokers: never two on one, so some never start; here they share nodes"
-                                                                        : " brokers: one node's loss takes several")});
+        {scheduling.host.place,
+         std::to_string(pool.nodes) + " nodes for " + std::to_string(brokers) +
+             (scheduling.host.wish == Wish::hard
+                  ? " brokers, but the rules allow only one broker per node, so some brokers never start. In the scenario, they share nodes"
+                  : " brokers, so one node failure can stop several brokers")});
   pool.nodes_place = deployment.brokers.place;
   deployment.pools.push_back(std::move(pool));
 }
@@ -218,8 +222,10 @@ Errors place_on_assumed_nodes(const BrokerRules& rules, const ImportSettings& se
     assume_spread(rules, deployment);
     if (!are_pinned_in_turn(rules, deployment.regions.front().zones.size())) {
       deployment.spread.value = Spread::scheduler;
-      deployment.unread.push_back(
-          {"the zones of the volume claims", {}, scheduling.zone.place, "they do not take the nodes' zones in turn; import the running pods"});
+      deployment.unread.push_back({"the zones of the volume claims",
+                                   {},
+                                   scheduling.zone.place,
+                                   "they are not spread round-robin over the nodes' zones, so import the running pods"});
     }
   } else if (deployment.named_zones.value.empty()) {
     if (Errors errors = assume_regions(in_known_zones(rules, settings), settings, catalogs, deployment); !errors.empty()) return errors;
@@ -232,7 +238,7 @@ Errors place_on_assumed_nodes(const BrokerRules& rules, const ImportSettings& se
     ImportSettings with_zones = settings;
     if (is_in_turn) with_zones.zones = pinned_zones(rules);
     if (Errors errors = place_in_named_zones(pool, spread, *rules.cloud.cloud, with_zones, catalogs, deployment); !errors.empty()) return errors;
-    if (settings.nodes) deployment.warnings.push_back({{}, "--nodes has no effect with zone-aware partitioning: each broker gets one node"});
+    if (settings.nodes) deployment.warnings.push_back({{}, "--nodes has no effect with zone-aware partitioning, because each broker gets one node"});
   }
   if (const int brokers = deployment.brokers.value; brokers > 1) {
     const bool has_own_zones = scheduling.zone.wish == Wish::hard && scheduling.skew <= 1 &&
@@ -240,8 +246,8 @@ Errors place_on_assumed_nodes(const BrokerRules& rules, const ImportSettings& se
     deployment.has_own_nodes = scheduling.host.wish == Wish::hard || has_own_zones;
   }
   if (scheduling.host.wish != Wish::hard && deployment.brokers.value > 1) {
-    deployment.warnings.push_back({scheduling.host.place, rules.subject + ": nothing forbids two brokers on one node, whose loss would take both "
-                                                                          "(podAntiAffinity, topologyKey kubernetes.io/hostname)"});
+    deployment.warnings.push_back({scheduling.host.place, rules.subject + ": no rule keeps brokers on separate nodes, so one node failure could stop "
+                                                                          "two of them (podAntiAffinity, topologyKey kubernetes.io/hostname)"});
     if (scheduling.host.wish == Wish::soft)
       deployment.unread.push_back({"podAntiAffinity for kubernetes.io/hostname", "preferred", scheduling.host.place,
                                    "each broker is assumed to have its own node", Bearing::small});
@@ -269,7 +275,7 @@ void read_disruption_budget(Asked& asked, const std::string& path, const std::st
   }
   if (all.place.file.empty()) all.place = asked.find(path + ".enabled") != nullptr ? asked.find(path + ".enabled")->place : Place{};
   if (all.value == 0) {
-    deployment.warnings.push_back({all.place, name + " lets no broker go: nodes cannot be drained, and upgrades of nodes hang"});
+    deployment.warnings.push_back({all.place, name + " allows no broker to be evicted, so nodes cannot be drained and node upgrades hang"});
     deployment.unread.push_back({"the disruption budget", "0", all.place, "planned work is assumed not to wait", Bearing::small});
     deployment.max_unavailable.is_given = true;
     return;

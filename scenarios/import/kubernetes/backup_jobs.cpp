@@ -88,7 +88,7 @@ std::string obstacle_of(const CronJob& job, const SeenProgram* broker, const Dep
                        has_any_part(job.pod->written(), {'.' + broker->in}) || text_below(*job.pod, {"hostNetwork"}) == "true";
   if (!is_near) return "it runs in another namespace; if it backs up this cluster, " + give;
   if (lacks_history(job, product, deployment)) return "it does not back up Elasticsearch or OpenSearch; if another job does, " + give;
-  return cron_job_seconds(text_below(*job.resource, {"spec", "schedule"})) ? "" : "only schedules that repeat every week are read: " + give;
+  return cron_job_seconds(text_below(*job.resource, {"spec", "schedule"})) ? "" : "only schedules that repeat every week are supported, so " + give;
 }
 
 // The volume in the cluster that keeps the backups; null if the job may send them elsewhere.
@@ -115,7 +115,8 @@ void take_backup_job(const CronJob& job, double every_s, const KnownProduct& pro
   deployment.unread.push_back({"the destination of the " + name,
                                {},
                                job.resource->place,
-                               volume != nullptr ? "nothing is assumed to copy its volume" : "backups are assumed to outlive their region (operations.backup.place)",
+                               volume != nullptr ? "the scenario assumes that its volume is not copied elsewhere"
+                                                 : "backups are assumed to survive the loss of the region (operations.backup.place)",
                                Bearing::small});
 }
 

@@ -123,7 +123,7 @@ std::string obstacle_of(const KnownNodes& known, const Room& room, const BrokerR
   for (const ImportedRegion& region : known.regions) zones += region.zones.size();
   if (!deployment.named_zones.value.empty()) return "the nodes are not read with zone-aware partitioning";
   if (known.groups.empty()) return "the files describe no nodes that can run pods";
-  if (room.nodes == 0) return "no node has the labels that the brokers select, without a taint that they do not tolerate";
+  if (room.nodes == 0) return "no node matches the brokers' node selector and tolerations";
   if (room.all_nodes > most_known_nodes || zones > most_known_zones) return "there are more than 10,000 nodes or 100 zones";
   if (std::cmp_not_equal(room.regions.size(), rules.regions.value))
     return "the brokers run in " + std::to_string(rules.regions.value) + " and the nodes in " + std::to_string(room.regions.size()) + " regions";
@@ -189,7 +189,7 @@ bool place_on_known_nodes(const KnownNodes& known, const BrokerRules& rules, con
   if (pools.size() > most_known_pools) obstacle = "there are more than 50 kinds of nodes";
   if (!obstacle.empty()) {
     deployment.warnings.push_back({choice.selector != nullptr && !choice.selector->is_default ? choice.selector->place : known.zones.place,
-                                   obstacle + ", so the scenario has assumed nodes"});
+                                   obstacle + ", so the scenario uses assumed nodes"});
     return false;
   }
   deployment.pools = std::move(pools);
@@ -204,12 +204,13 @@ bool place_on_known_nodes(const KnownNodes& known, const BrokerRules& rules, con
     deployment.warnings.push_back(
         {deployment.pools.front().nodes_place,
          std::to_string(room.nodes) + (room.nodes == 1 ? " node for " : " nodes for ") + std::to_string(brokers) +
-             (rules.scheduling.host.wish == Wish::hard ? " brokers: never two on one, so some never start; here they share nodes"
-                                                       : " brokers: one node's loss takes several")});
+             (rules.scheduling.host.wish == Wish::hard
+                  ? " brokers, but the rules allow only one broker per node, so some brokers never start. In the scenario, they share nodes"
+                  : " brokers, so one node failure can stop several brokers")});
   const bool has_types = std::all_of(known.groups.begin(), known.groups.end(), [](const NodeGroup& group) { return !group.type.value.empty(); });
   const bool has_other_region = !settings.regions.empty() && settings.regions != room.regions;
   if (settings.zones || settings.nodes || (has_types && !settings.machine.empty()) || has_other_region)
-    deployment.warnings.push_back({{}, "--zones, --nodes, --region and --machine do not replace what the files say about the nodes"});
+    deployment.warnings.push_back({{}, "--zones, --nodes, --region and --machine do not override what the files say about the nodes"});
   return true;
 }
 
@@ -248,7 +249,7 @@ bool place_components_on_known_nodes(const KnownNodes& known, const PodChoices& 
       if (fits && (best == nullptr || rank(*best) < rank(pool))) best = &pool;
     }
     if (best == nullptr)
-      deployment.warnings.push_back({component.place, "no node admits the pods of " + component.name + "; the scenario puts them next to the brokers"});
+      deployment.warnings.push_back({component.place, "no node can run the pods of " + component.name + ", so the scenario puts them on the brokers' nodes"});
     else if (best->use == PoolUse::others || !fits_all_of_brokers)
       component.pool = best->name;
   }

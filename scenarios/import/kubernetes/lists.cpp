@@ -163,7 +163,7 @@ Result<Lists> sorted_resources(const std::vector<Node>& roots) {
     else if (root.find("kind") != nullptr)
       collect(root, {}, resources);
     else if (!is_report_of_helm(root))
-      errors.push_back({root.place, "not what 'kubectl get ... -o json' prints: no 'kind'"});
+      errors.push_back({root.place, "'kind' is missing, so this is not the output of 'kubectl get ... -o json'"});
   }
   const auto identity = [](const Resource& one) {
     return std::tuple(one.kind, text_below(*one.item, {"metadata", "namespace"}), text_below(*one.item, {"metadata", "name"}), mark_of_node(one));
@@ -179,7 +179,7 @@ Result<Lists> sorted_resources(const std::vector<Node>& roots) {
       errors.push_back(
           {counted->place, "this is a patch of an earlier workload, and patches are not applied; import the output of 'kustomize build'"});
     else if (resource.kind == "Node" || (is_live_pod(resource) && software_of(map_node({}), labels_of(below(*counted, {"metadata", "labels"}))).is_zeebe()))
-      errors.push_back({counted->place, (resource.kind == "Node" ? "the node '" : "the pod '") + shown_name(std::get<2>(identity(resource))) + "' is there twice"});
+      errors.push_back({counted->place, (resource.kind == "Node" ? "the node '" : "the pod '") + shown_name(std::get<2>(identity(resource))) + "' is listed twice"});
   }
   // The servers of k3s and of a local cluster are control planes that also run pods.
   if (std::none_of(lists.nodes.begin(), lists.nodes.end(), [](const ListedNode& node) { return node.is_for_all; }))
@@ -193,7 +193,8 @@ Result<BrokerPod> broker_pod(const Node& pod, const Node* container, std::option
   const std::size_t dash = name.find_last_of('-');
   const auto number = dash == std::string::npos ? std::nullopt : read_whole(std::string_view(name).substr(dash + 1));
   if (!ordinal && number && *number >= 0 && *number < 2000) ordinal = static_cast<int>(*number);
-  if (!ordinal) return fail(pod.place, "the broker's pod '" + shown_name(name) + "' is not called as a statefulset's are: NAME-0, NAME-1, ...");
+  if (!ordinal)
+    return fail(pod.place, "the broker's pod '" + shown_name(name) + "' is not named like the pods of a StatefulSet (NAME-0, NAME-1, ...)");
   const Node* spec = pod.find("spec");
   return BrokerPod{.name = name,
                    .in = text_below(pod, {"metadata", "namespace"}),
@@ -217,7 +218,7 @@ Result<Lists> sorted_lists(const std::vector<Node>& roots) {
       if (!pod) return fail(std::move(pod.error()));
       lists->brokers.push_back(std::move(*pod));
     }
-  if (lists->nodes.empty() || lists->brokers.empty()) return fail(Place{}, "the lists must have nodes, and pods of Zeebe");
+  if (lists->nodes.empty() || lists->brokers.empty()) return fail(Place{}, "the lists must contain nodes and Zeebe pods");
   return lists;
 }
 

@@ -28,7 +28,7 @@ std::string names_of_brokers(const Brokers& brokers) {
 
 tl::unexpected<Errors> several_clusters(const Brokers& brokers) {
   return fail_at_limit(brokers[1]->replicas.place,
-                       "these workloads are not one cluster together: " + names_of_brokers(brokers) + "; give the manifests of one");
+                       "these workloads do not form one cluster: " + names_of_brokers(brokers) + "; give the manifests of one");
 }
 
 // Unless their settings join them, workloads of one cluster have the same release, or the same label of their operator.
@@ -57,16 +57,17 @@ Result<void> count_brokers(const Brokers& brokers, const Said<int>& regions, con
   const std::string both =
       "the cluster has a size of " + std::to_string(size.value) + ", and " + std::to_string(pods) + (pods == 1 ? " broker starts" : " brokers start");
   if (size.is_given && size.value > pods && !is_per_region)
-    return fail(size.place, both + ": correct the size or the replicas, or add the manifests of the other brokers");
+    return fail(size.place, both + ". Correct the size or the replicas, or add the manifests of the other brokers");
   if (size.is_given && size.value > pods) {
-    deployment.warnings.push_back({size.place, both + " in " + std::to_string(regions.value) + " regions; the rest never do, and the scenario has them all"});
+    deployment.warnings.push_back({size.place, both + " in " + std::to_string(regions.value) + " regions. The others never start, but the scenario includes them"});
     return {};
   }
   if (size.is_given && size.value < pods)
-    deployment.warnings.push_back({size.place, both + ": the scenario assumes that it was scaled, and that its partitions follow round robin"});
+    deployment.warnings.push_back(
+        {size.place, both + ". The scenario assumes that the cluster was scaled, and that its partitions are placed round-robin"});
   if (!size.is_given && pods > 1 && first.configuration.missing.empty())
     deployment.warnings.push_back(
-        {size.place, "no variable and no configuration says the size of the cluster; the scenario assumes that all pods form one"});
+        {size.place, "the files do not set the size of the cluster, so the scenario assumes that all pods form one cluster"});
   if (size.value != pods) size = {pods, first.replicas.how, first.replicas.place, true};
   return {};
 }
@@ -171,8 +172,10 @@ Result<void> read_budgets(const SeenProgram& broker, const Lists& lists, Deploym
     } else if (found == nullptr) {
       found = budget;
     } else {
-      deployment.unread.push_back(
-          {"the PodDisruptionBudget " + name, {}, budget->place, "it is the second one for the brokers, and Kubernetes evicts no pod that has two"});
+      deployment.unread.push_back({"the PodDisruptionBudget " + name,
+                                   {},
+                                   budget->place,
+                                   "it is the second budget for the brokers, and Kubernetes does not evict a pod that has two"});
     }
   }
   const bool is_of_operator = found == nullptr && broker.set != nullptr && broker.set->find("podDisruptionBudget") != nullptr;
@@ -198,12 +201,12 @@ Result<Deployment> read_manifests(Brokers& brokers, const std::vector<SeenProgra
     if (program.runs.product != nullptr) deployment.servers.push_back(program.name);
   if (is_static_pod(first)) return read_static_pods(brokers, *volume, inputs, deployment).map([&] { return std::move(deployment); });
   const std::vector<SeenProgram> neighbours = neighbours_of(brokers, programs);
-  deployment.platform.how = "read: resources of Kubernetes";
+  deployment.platform.how = "read: Kubernetes resources";
   const auto place = [&] {
     if (first.pods.empty()) return place_by_rules(brokers, neighbours, lists, *volume, inputs, deployment);
     if (!first.runs.is_zeebe() && !are_of_one_cluster(brokers, inputs)) return Result<void>(several_clusters(brokers));
     if (inputs.settings.zones || inputs.settings.nodes)
-      deployment.warnings.push_back({{}, "--zones and --nodes have no effect: the files say where the pods run"});
+      deployment.warnings.push_back({{}, "--zones and --nodes have no effect, because the files say where the pods run"});
     if (const auto& zones = deployment.named_zones; !zones.value.empty())
       deployment.unread.push_back(
           {"the brokers' ids in zone-aware partitioning", {}, zones.place, "check the placement, or import the manifests instead"});

@@ -111,11 +111,11 @@ class PodFitter {
       if (fits(larger, pods)) best = &type;
     }
     if (best != nullptr) {
-      pool.type = {best->name, assumed("the smallest type that holds what the pods request")};
+      pool.type = {best->name, assumed("the smallest type that fits the pods' requests")};
       return;
     }
     // The general types of all three clouds have 4 GiB for each vCPU.
-    larger.type = {{}, assumed("the pods request more than any known type holds, so the nodes have no price (--machine)")};
+    larger.type = {{}, assumed("the pods request more than any known type offers, so the nodes have no price (--machine)")};
     for (const int cores : {16, 32, 48, 64, 96, 128, 192}) {
       larger.cores = cores;
       larger.memory_bytes = cores * 0x1p32;
@@ -134,7 +134,7 @@ class PodFitter {
       smaller.type.value = type.name;
       if (series_of(type) != series_of(*now) || type.cores > now->cores || !holds_limits || !fits(smaller, pods)) continue;
       now = &type;
-      pool.type = {type.name, assumed("the smallest type that holds what the pods request")};
+      pool.type = {type.name, assumed("the smallest type that fits the pods' requests")};
     }
   }
 
@@ -177,8 +177,8 @@ class PodFitter {
     enlarge(pool, pods);
     pool.nodes = 2 * static_cast<int>(deployment_.regions.size());
     while (pool.nodes < most_nodes && !fits(pool, pods)) ++pool.nodes;
-    pool.nodes_how = assumed("enough for the programs that select other nodes than the brokers");
-    pool.disk_bytes = {0x1p35, assumed("the files do not say it")};
+    pool.nodes_how = assumed("enough for the services that select other nodes than the brokers");
+    pool.disk_bytes = {0x1p35, assumed("the files do not specify it")};
     deployment_.pools.push_back(std::move(pool));
   }
 

@@ -85,13 +85,13 @@ bool is_default_of_chart(const ProbeWait& wait) {
 
 // A mistake in these keys does not stop the import.
 void warn_of_unread_wait(const Error& error, Deployment& deployment) {
-  deployment.warnings.push_back({error.place, error.what + "; the wait in updates stays assumed"});
+  deployment.warnings.push_back({error.place, error.what + "; the scenario assumes the default wait during updates"});
 }
 
 void take_wait(const ProbeWait& wait, const How& how, const Place& place, Deployment& deployment) {
   const double seconds = std::min<double>(wait.seconds, longest_probe_s);
   set_key(deployment, "cluster.start.readyAfter",
-          {fmt::format("{}s", seconds), wait.waits_for_raft ? how + "; the probe is taken to wait for Raft" : how, place, true});
+          {fmt::format("{}s", seconds), wait.waits_for_raft ? how + "; the probe is assumed to wait for Raft" : how, place, true});
   if (!wait.waits_for_raft)
     set_key(deployment, "cluster.start.readyWhen", {"running", how + ": nothing waits until the broker has joined its groups", place, true});
 }

@@ -66,21 +66,22 @@ Result<std::vector<const BrokerPod*>> by_node_id(const std::vector<Group>& group
   const bool is_known = brokers.is_given;
   if (groups.size() > 1 && (!is_known || static_cast<std::size_t>(brokers.value) != pods))
     return fail(groups[1].pods.front().place,
-                "brokers of several statefulsets that are not one cluster together: " + names_of(groups) + "; give the pods of one");
+                "the brokers belong to several StatefulSets that do not form one cluster: " + names_of(groups) + "; give the pods of one");
   if (is_known && static_cast<std::size_t>(brokers.value) > pods)
-    return fail(brokers.place, "a cluster of " + std::to_string(brokers.value) + " brokers, and " + std::to_string(pods) +
-                                   " pods: give the lists of its other regions as well");
-  if (!is_known) brokers = {static_cast<int>(pods), "read: so many pods of brokers", groups.front().pods.front().place, true};
+    return fail(brokers.place, "the cluster has " + std::to_string(brokers.value) + " brokers, but the lists have " + std::to_string(pods) +
+                                   " pods. Give the lists of its other regions as well");
+  if (!is_known) brokers = {static_cast<int>(pods), "read: the number of broker pods", groups.front().pods.front().place, true};
   if (static_cast<std::size_t>(brokers.value) < pods)
     deployment.warnings.push_back({brokers.place, std::to_string(pods) + " pods for a cluster of " + std::to_string(brokers.value) +
-                                                      ": it was scaled, and its partitions may lie otherwise than round robin"});
+                                                      ", so the cluster was scaled. Its partitions may not be placed round-robin"});
   brokers.value = static_cast<int>(pods);
   std::vector<const BrokerPod*> order(pods, nullptr);
   for (std::size_t g = 0; g < groups.size(); ++g)
     for (const BrokerPod& pod : groups[g].pods) {
       const std::size_t id = static_cast<std::size_t>(pod.ordinal) * groups.size() + g;
       if (id >= pods)
-        return fail(pod.place, "the pod '" + shown_name(pod.name) + "' is one too many for its region: the regions' statefulsets differ in size");
+        return fail(pod.place,
+                    "the pod '" + shown_name(pod.name) + "' is one too many for its region, because the regions' StatefulSets differ in size");
       order[id] = &pod;
     }
   return order;
@@ -111,7 +112,7 @@ Result<std::vector<ListedNode>> nodes_of(const std::vector<const BrokerPod*>& br
   if (!errors.empty()) return fail(std::move(errors));
   for (std::size_t b = 0; b < brokers.size(); ++b) {
     if (!stand[b].name.empty()) continue;
-    if (brokers_in.empty()) return fail(brokers[b]->place, "no broker is scheduled, and no node could take one");
+    if (brokers_in.empty()) return fail(brokers[b]->place, "no broker is scheduled, and no node could run one");
     const auto fewest = std::min_element(brokers_in.begin(), brokers_in.end(), [](const auto& x, const auto& y) { return x.second < y.second; });
     ++fewest->second;
     stand[b] = {
@@ -119,7 +120,7 @@ Result<std::vector<ListedNode>> nodes_of(const std::vector<const BrokerPod*>& br
     for (const auto& node : lists.nodes)
       if (node.region == stand[b].region && node.zone == stand[b].zone) stand[b].type = node.type;
     if (!brokers[b]->type.empty()) stand[b].type = brokers[b]->type;
-    deployment.warnings.push_back({brokers[b]->place, "the pod '" + shown_name(brokers[b]->name) + "' is not scheduled; here it stands on a further node of the zone " +
+    deployment.warnings.push_back({brokers[b]->place, "the pod '" + shown_name(brokers[b]->name) + "' is not scheduled, so the scenario puts it on an extra node in the zone " +
                                                           (stand[b].zone.empty() ? "without a name" : stand[b].zone)});
   }
   return stand;
@@ -203,14 +204,14 @@ Result<std::map<std::string, std::string>> place_brokers(const std::vector<Liste
     if (pool_and_number.emplace(node.name, std::pair(pool.name, pool.nodes)).second) ++pool.nodes;
   }
   if (deployment.pools.size() > most_pools)
-    return fail(Place{}, "nodes of brokers of " + std::to_string(deployment.pools.size()) + " kinds and zones; at most " +
-                             std::to_string(most_pools) + " can be written");
+    return fail(Place{}, "the brokers' nodes have " + std::to_string(deployment.pools.size()) + " combinations of type and zone; at most " +
+                             std::to_string(most_pools) + " are supported");
   std::map<std::string, int> first;
   int nodes = 0;
   for (auto& pool : deployment.pools) {
     first[pool.name] = nodes;
     nodes += pool.nodes;
-    pool.nodes_how = "read: nodes that hold brokers";
+    pool.nodes_how = "read: nodes that run brokers";
   }
   for (const auto& node : stand) {
     const auto& [pool, number] = pool_and_number.at(node.name);
@@ -236,12 +237,12 @@ Result<std::map<std::string, std::string>> place_brokers(const std::vector<Liste
     std::erase_if(deployment.pools, [](const ImportedPool& pool) { return pool.use == PoolUse::others; });
   std::size_t zones = 0;
   for (const auto& region : deployment.regions) zones += region.zones.size();
-  if (zones > most_zones) return fail(Place{}, std::to_string(zones) + " zones; at most " + std::to_string(most_zones) + " can be written");
+  if (zones > most_zones) return fail(Place{}, std::to_string(zones) + " zones; at most " + std::to_string(most_zones) + " are supported");
   deployment.regions_how = "read: labels topology.kubernetes.io/region and /zone of the nodes";
   if (for_all < deployment.brokers.value)
     deployment.warnings.push_back({{},
-                                   std::to_string(for_all) + (for_all == 1 ? " node" : " nodes") + " for " +
-                                       std::to_string(deployment.brokers.value) + " brokers: one node's loss takes several, or some never start"});
+                                   std::to_string(for_all) + (for_all == 1 ? " node" : " nodes") + " for " + std::to_string(deployment.brokers.value) +
+                                       " brokers, so either one node failure stops several brokers, or some brokers never start"});
   return pool_of_node;
 }
 
@@ -249,7 +250,7 @@ Result<std::map<std::string, std::string>> place_brokers(const std::vector<Liste
 
 Result<void> place_as_running(const Brokers& brokers, const std::vector<SeenProgram>& programs, const Lists& lists, const ImportSettings& settings,
                               Deployment& deployment) {
-  if (lists.nodes.empty()) return fail(Place{}, "no nodes: give what 'kubectl get nodes -o json' prints");
+  if (lists.nodes.empty()) return fail(Place{}, "the files list no nodes. Give the output of 'kubectl get nodes -o json'");
   const auto groups = groups_of(brokers);
   if (!groups) return fail(groups.error());
   const auto pods = brokers.front()->runs.is_zeebe() ? by_node_id(*groups, deployment) : in_listed_order(*groups);
@@ -258,14 +259,15 @@ Result<void> place_as_running(const Brokers& brokers, const std::vector<SeenProg
   if (!stand) return fail(stand.error());
   const auto without_zone = std::count_if(stand->begin(), stand->end(), [](const ListedNode& node) { return node.zone.empty(); });
   if (without_zone > 0)
-    deployment.warnings.push_back({{}, std::to_string(without_zone) + " brokers stand on nodes without the label topology.kubernetes.io/zone: taken for one zone"});
+    deployment.warnings.push_back(
+        {{}, std::to_string(without_zone) + " brokers run on nodes without the label topology.kubernetes.io/zone, so the scenario puts these nodes into one zone"});
   warn_of_unknown_machines(*stand, settings, deployment);
   name_places(*stand, settings);
   const auto pool_of_node = place_brokers(*stand, lists, settings, deployment);
   if (!pool_of_node) return fail(pool_of_node.error());
   place_components(programs, *pool_of_node, deployment);
   deployment.spread = {Spread::zone, "read: spec.nodeName of the pods", {}, true};
-  deployment.flaw_of_spread = "brokers of neighbouring numbers stand in it together";
+  deployment.flaw_of_spread = "brokers with consecutive numbers share that zone";
   return {};
 }
 

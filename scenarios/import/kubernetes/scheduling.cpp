@@ -198,8 +198,9 @@ void name_spot_tolerations(const std::string& path, NodeChoice& choice) {
   for (const Node& toleration : choice.tolerations->items)
     if (is_spot_label(text_of(toleration.find("key")), text_of(toleration.find("value"))) ||
         text_of(toleration.find("key")) == "kubernetes.azure.com/scalesetpriority")
-      choice.unread.push_back({path, text_of(toleration.find("key")), toleration.place,
-                               "the pods may run on spot machines, and the answer assumes that they do not: give 'costs.purchase: spot' if they do"});
+      choice.unread.push_back(
+          {path, text_of(toleration.find("key")), toleration.place,
+           "the pods may run on spot machines, but the results assume that they do not. If they do, give 'costs.purchase: spot'"});
 }
 
 // The labels of the brokers' pods: _helpers.tpl and statefulset.yaml in the templates of the charts of 8.5 to 8.10.
@@ -235,7 +236,7 @@ Scheduling read_rules(Asked& asked, const std::string& base, const Node* selecto
   if (written != nullptr && !written->is_default)
     scheduling.zone = {Wish::none, asked.how(*written, constraints) + " does not spread the brokers over zones", written->place};
   else
-    scheduling.zone = {Wish::none, "nothing asks for a spread over zones", affinity != nullptr ? affinity->place : Place{}};
+    scheduling.zone = {Wish::none, "no rule spreads the brokers over zones", affinity != nullptr ? affinity->place : Place{}};
   return scheduling;
 }
 
@@ -269,7 +270,7 @@ Scheduling read_scheduling(Asked& asked, const std::string& base, const ChartDef
   const std::string constraints = base + ".topologySpreadConstraints";
   const bool is_read = std::any_of(chart.values.begin(), chart.values.end(), [&](const auto& value) { return value.key == constraints; });
   if (const Node* written = asked.find(constraints); written != nullptr && !is_read)
-    warnings.push_back({written->place, constraints + " is not read by the chart of " + version + "; an anti-affinity on topology.kubernetes.io/zone would be"});
+    warnings.push_back({written->place, constraints + " is not read by the chart of " + version + ". Use an anti-affinity on topology.kubernetes.io/zone instead"});
   return read_rules(asked, base, node_selector(asked, base), is_read ? constraints : "", labels_in_chart(asked, base), warnings);
 }
 

@@ -84,7 +84,7 @@ Result<SeenProgram> program_of_pool(const KnownProduct& product, const Node& poo
     program.configuration.set("remote.log.storage.system.enable", scalar_node("true", tiers->place));
   if (const Node* rack = below(*kafka, {"spec", "kafka", "rack"}); rack != nullptr && program.label("strimzi.io/broker-role") == "true")
     program.configuration.missing.push_back(
-        {"rack", {}, rack->place, "it spreads the replicas of topics; to spread the controllers for certain, give topologySpreadConstraints"});
+        {"rack", {}, rack->place, "it spreads the replicas of topics. To guarantee that the controllers are spread, give topologySpreadConstraints"});
   // The operator always makes a disruption budget for all pods of the cluster.
   const Node* most = below(*kafka, {"spec", "kafka", "template", "podDisruptionBudget", "maxUnavailable"});
   set_by_path(set, "podDisruptionBudget.maxUnavailable", most != nullptr ? *most : operator_default("1"));

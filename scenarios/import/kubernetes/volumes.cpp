@@ -186,8 +186,8 @@ Said<std::string> assumed_disk(const std::string& words, const Deployment& deplo
   return {deployment.prices.value == "azure" ? "premium-ssd"
           : deployment.prices.value == "gcp" ? "pd-ssd"
                                              : "gp3",
-          words.empty() ? assumed("the provider's usual disk; no storage class is named")
-                        : assumed("the provider's usual disk; the storage class '") + first_word(words) + "' names no type"};
+          words.empty() ? assumed("the provider's usual disk, because no storage class is named")
+                        : assumed("the provider's usual disk, because the storage class '") + first_word(words) + "' names no type"};
 }
 
 void take_lifetime_of_class(const Said<std::string>& words, Deployment& deployment) {
@@ -196,14 +196,16 @@ void take_lifetime_of_class(const Said<std::string>& words, Deployment& deployme
   const bool is_of_gke = words.value == "standard" && deployment.prices.value == "gcp";
   if (is_storage_of_node(words.value)) {
     deployment.loses_disk = {true, words.how, words.place, true};
-    deployment.warnings.push_back({words.place, subject + " keeps its volumes on the nodes: a broker loses its data with its node"});
+    deployment.warnings.push_back({words.place, subject + " keeps its volumes on the nodes, so a broker loses its data when its node is lost"});
   } else if (!outlives_nodes(words.value) && !is_of_gke) {
     deployment.loses_disk = {true, assumed(subject + " is unknown"), words.place};
     deployment.warnings.push_back(
-        {words.place, subject + " is unknown, so the scenario assumes that a broker loses its data with its node. If it does not, also give the "
-                                "StorageClass, or set faults.node-replacement.effect to 'stop'"});
+        {words.place, subject +
+                          " is unknown, so the scenario assumes that a broker loses its data when its node is lost. If that is wrong, also give the "
+                          "StorageClass, or set faults.node-replacement.effect to 'stop'"});
   } else if (deployment.disk_type.value == "unknown-class") {
-    deployment.warnings.push_back({words.place, subject + " outlives its nodes, but the speed and the price of its disks are unknown"});
+    deployment.warnings.push_back(
+        {words.place, subject + " keeps its volumes when a node is lost, but the speed and the price of its disks are unknown"});
   }
 }
 
@@ -255,7 +257,7 @@ void take_volume(const DataVolume& volume, const Lists& lists, const Catalogs& c
                      : volume.holder == failure::Holder::pod     ? "whenever its pod is updated or moved"
                                                                  : "when it is moved to another node";
   if (volume.is_lost.value)
-    deployment.warnings.push_back({volume.is_lost.place, fmt::format("the brokers have no persistent volume: a broker loses its data {}", when)});
+    deployment.warnings.push_back({volume.is_lost.place, fmt::format("the brokers have no persistent volume, so a broker loses its data {}", when)});
   const Said<std::string> type = described_class(volume.storage_class, lists);
   choose_catalogs(catalogs, deployment, type.value, type.how);
   take_lifetime_of_class(type, deployment);

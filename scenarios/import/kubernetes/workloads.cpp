@@ -53,7 +53,7 @@ void name_as_missing(const Node& reference, Configuration& configuration) {
   const auto& known = configuration.missing;
   if (text_below(reference, {"optional"}) == "true" || std::any_of(known.begin(), known.end(), [&](const auto& one) { return one.name == name; }))
     return;
-  configuration.missing.push_back({name, {}, reference.place, "it is in none of the files: add the output of 'kubectl get configmaps -o json'"});
+  configuration.missing.push_back({name, {}, reference.place, "it is not in the files, so add the output of 'kubectl get configmaps -o json'"});
 }
 
 void add_variables(const Lists& lists, const Node& container, const std::string& in, Configuration& configuration) {
@@ -104,7 +104,7 @@ void name_secret(const Node& mount, const std::string& name, const Lists& lists,
   const bool is_named = !path.empty() && configuration_path(*program.container).starts_with(path);
   const bool may_configure = has("conf") || is_named || std::any_of(ends.begin(), ends.end(), [&](const char* end) { return path.ends_with(end); });
   if (program.runs.is_zeebe() || !may_configure || (!is_named && std::any_of(credentials.begin(), credentials.end(), has))) return;
-  UnreadSetting unread{"the Secret '" + name + '\'', {}, mount.place, "the scenario has the product's defaults for the settings in it"};
+  UnreadSetting unread{"the Secret '" + name + '\'', {}, mount.place, "the scenario uses the product's defaults for the settings in it"};
   for (const Node* secret : lists.others)
     if (text_below(*secret, {"kind"}) == "Secret" && text_below(*secret, {"metadata", "name"}) == name)
       for (const char* key : {"data", "stringData"})

@@ -57,14 +57,14 @@ Result<DataVolume> volume_of_workload(const SeenProgram& workload, const Lists& 
   const Place place = folders.setting.value_or(workload.container->place);
   Result<DataVolume> holder = DataVolume{.bytes = {},
                                          .storage_class = {},
-                                         .is_lost = {true, origin_of(scalar_node({}, place), "the data's folder is on no volume"), place, true},
+                                         .is_lost = {true, origin_of(scalar_node({}, place), "the data directory is not on a volume"), place, true},
                                          .holder = failure::Holder::container};
   if (mount != nullptr) holder = named_volume_of(workload, mount->volume, lists);
   if (!holder || !holder->is_lost.value) return holder;
   // The paths of the mounts may have pointed to an emptyDir next to the claim.
   if (volume->is_lost.value && !volume->is_on_host) volume = named_volume_of(workload, {}, lists).value_or(*volume);
   if (volume->bytes.value || (volume->is_on_host && !holder->is_on_host))
-    warnings.push_back({place, "the data's folder of " + shown_name(workload.name) + " is outside of the volume that its pods have for data"});
+    warnings.push_back({place, "the data directory of " + shown_name(workload.name) + " is outside the data volume of its pods"});
   // The unused claim keeps its size and its price.
   holder->bytes = volume->bytes;
   holder->storage_class = volume->storage_class;
@@ -122,8 +122,8 @@ DataVolume volume_of_services(const Brokers& services, const ImportInputs& input
     volume.is_lost = {true, origin_of(scalar_node({}, mount.place), volume.is_in_memory ? "tmpfs" : name + " without a volume"), mount.place, true};
     // Docker restarts a container with its files, and Compose replaces it in an update. A tmpfs ends with each stop (docs.docker.com, Storage).
     volume.holder = volume.is_in_memory ? failure::Holder::container : failure::Holder::pod;
-    warnings.push_back({mount.place, "the " + name + " has no persistent volume: it loses its data when its container is removed" +
-                                         (services.size() > 1 ? "; the scenario assumes this for all brokers" : "")});
+    warnings.push_back({mount.place, "the " + name + " has no persistent volume, so it loses its data when its container is removed" +
+                                         (services.size() > 1 ? ". The scenario assumes this for all brokers" : "")});
     break;
   }
   return volume;
@@ -135,8 +135,8 @@ Result<DataVolume> volume_of_pods(const Brokers& workloads, const Lists& lists, 
   for (std::size_t w = 1; volume && !is_gone(*volume) && w < std::min(workloads.size(), most_compared_members); ++w) {
     const Result<DataVolume> other = volume_of_workload(*workloads[w], lists, inputs, warnings);
     if (!other || !other->is_lost.value || (other->is_on_host && volume->is_on_host)) continue;
-    warnings.push_back(
-        {other->is_lost.place, shown_name(workloads[w]->name) + " has its data on no persistent volume; the scenario assumes this for all brokers"});
+    warnings.push_back({other->is_lost.place, shown_name(workloads[w]->name) +
+                                                  " does not keep its data on a persistent volume. The scenario assumes this for all brokers"});
     volume = DataVolume{volume->bytes, volume->storage_class, other->is_lost, other->is_in_memory, other->is_on_host};
     volume->holder = other->holder;
   }

@@ -211,17 +211,16 @@ void warn_of_unseen_joins(const JoinedGroup& cluster, const JoinRule& rule, Erro
                                   ? "a part of the configuration is computed or not read, so it is not known whether it has a setting such as"
                                   : "the files show no setting such as";
   warnings.push_back(
-      {cluster.members.front()->replicas.place, fmt::format("{}: {} {} that joins the members; the scenario assumes that all {} form one cluster",
+      {cluster.members.front()->replicas.place, fmt::format("{}: {} {} that joins the members. The scenario assumes that all {} form one cluster",
                                                             names_of_members(cluster.members), finding, rule.peers.front(), members)});
 }
 
 bool warn_of_too_many_members(const Brokers& brokers, Errors& warnings) {
   if (brokers.size() <= most_compared_members) return false;
-  warnings.push_back(
-      {brokers.front()->replicas.place,
-       fmt::format("the files have more than {0} services or workloads of brokers, so it is not checked that their settings join them, and "
-                   "only the volumes of the first {0} are; the scenario assumes that all {1} form one cluster",
-                   most_compared_members, processes_of(brokers))});
+  warnings.push_back({brokers.front()->replicas.place,
+                      fmt::format("the files have more than {0} services or workloads of brokers, so the import does not check that their settings "
+                                  "join them. It checks only the volumes of the first {0}. The scenario assumes that all {1} form one cluster",
+                                  most_compared_members, processes_of(brokers))});
   return true;
 }
 
@@ -252,13 +251,13 @@ void keep_one_cluster(Brokers& brokers, const std::vector<SeenProgram>& programs
     if (&other == &kept) continue;
     const bool names_differ = !other.name.empty() && !kept.name.empty() && other.name != kept.name;
     const bool is_operated = is_resource_of_operator(*other.members.front()) || is_resource_of_operator(*kept.members.front());
-    const std::string why = is_operated    ? "an operator makes one cluster of each resource"
+    const std::string why = is_operated    ? "an operator creates a separate cluster for each resource"
                             : names_differ ? fmt::format("they differ in {}", other.setting_of_name)
                                            : fmt::format("no setting such as {} joins them", rule.peers.front());
     UnreadSetting unread{"the cluster of " + names_of_members(other.members),
                          {},
                          other.members.front()->replicas.place,
-                         fmt::format("the files have {} clusters, and the scenario describes that of {}: {}", groups.size(), own, why)};
+                         fmt::format("the files have {} clusters, and the scenario describes that of {}. They are separate because {}", groups.size(), own, why)};
     for (const SeenProgram* member : other.members) unread.value += std::to_string(member->replicas.value) + member->spec->written();
     if (const SeenProgram& first = *other.members.front(); is_resource_of_operator(first))
       unread.value += first.container->written() + first.set->written();

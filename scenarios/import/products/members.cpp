@@ -90,8 +90,9 @@ void count_members(std::span<const SeenProgram* const> members, std::span<const 
   if (listed > started && last.pods.empty())
     deployment.brokers = {listed, origin_of(scalar_node({}, place), shown_name(list->name)), place, true};
   else
-    deployment.warnings.push_back({place, fmt::format("{} names {} and the files start {} members; the scenario has one cluster of the latter",
-                                                      shown_name(list->name), listed, started)});
+    deployment.warnings.push_back(
+        {place, fmt::format("the number of members is {1} in {0}, but the files start {2}. The scenario has one cluster of the members that start",
+                            shown_name(list->name), listed, started)});
 }
 
 void read_store_in_memory(const SeenProgram& member, std::span<const SourceFile> files, Deployment& deployment) {

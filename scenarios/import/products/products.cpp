@@ -106,7 +106,7 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
     if (major.empty() || product.profile.releases.empty()) return;
     deployment.profile.how = assumed("the files name only the major release of ") + title;
     if (!product.profile.releases.starts_with(major + '.'))
-      deployment.warnings.push_back({image->place, title + ' ' + major + " has no profile; the scenario uses " + deployment.profile.value});
+      deployment.warnings.push_back({image->place, title + ' ' + major + " has no profile, so the scenario uses " + deployment.profile.value});
     return;
   }
   deployment.profile = {std::string(product.profile.name), origin_of(*image, shown_name(image->text)), image->place, true};
@@ -120,7 +120,7 @@ void choose_profile(const SeenProgram& member, const KnownProduct& product, Depl
     described = other.releases;
   }
   if (!(release + '.').starts_with(described))
-    deployment.warnings.push_back({image->place, title + ' ' + release + " has no profile; the scenario uses " + deployment.profile.value});
+    deployment.warnings.push_back({image->place, title + ' ' + release + " has no profile, so the scenario uses " + deployment.profile.value});
 }
 
 }  // namespace
@@ -145,7 +145,8 @@ Result<void> read_product(const SeenProgram& member, std::span<const SourceFile>
   if (const auto read_more = product.configuration.read_more) read_more(member, files, deployment);
   if (const ProfileEntry* entry = catalogs.profile(deployment.profile.value))
     if (auto checked = check_timers(product, entry->profile, deployment); !checked) return checked;
-  set_key(deployment, "cluster.load", {"{appends: 100/s, size: 1KiB, assumed: 100/s}", assumed("nothing that was read says what clients do; put your own")});
+  set_key(deployment, "cluster.load",
+          {"{appends: 100/s, size: 1KiB, assumed: 100/s}", assumed("the files do not describe the load, so replace this with your own")});
   if (product.members.groups == RaftGroups::one) {
     if (members.value > 15) return fail(members.place, std::to_string(members.value) + " members of " + title + "; a Raft group can have at most 15");
     deployment.partitions = {1, "the members of " + title + " form one Raft group"};
@@ -160,12 +161,12 @@ Result<void> read_product(const SeenProgram& member, std::span<const SourceFile>
   }
   if (!deployment.partitions.is_given) deployment.partitions = {members.value, assumed("one Raft group for each node")};
   const int usual = members.value >= 3 ? 3 : product.members.replicates_on_two ? members.value : 1;
-  if (!deployment.replication.is_given) deployment.replication = {usual, assumed("the usual replication of ") + title};
+  if (!deployment.replication.is_given) deployment.replication = {usual, assumed("the usual replication factor of ") + title};
   if (!product.members.caveat.empty()) deployment.warnings.push_back({members.place, std::string(product.members.caveat)});
   deployment.warnings.push_back(
-      {members.place, title + " creates its Raft groups at run time. The scenario has " + std::to_string(deployment.partitions.value) + " with " +
+      {members.place, title + " creates its Raft groups at run time. The scenario assumes " + std::to_string(deployment.partitions.value) + " with " +
                           std::to_string(deployment.replication.value) + (deployment.replication.value == 1 ? " replica" : " replicas") +
-                          " each; correct cluster.partitions and cluster.replication"});
+                          " each. Set cluster.partitions and cluster.replication to your own values"});
   return {};
 }
 

@@ -120,7 +120,7 @@ Error refusal_of_vault(const SeenProgram& server) {
                                         storage->text == "consul" || storage->text == "etcd" ? "; import the servers of that storage instead" : "")};
   if (has_word(server, "-dev")) return {server.replicas.place, "this Vault runs in development mode, with its data in memory; " + only};
   const auto& missing = server.configuration.missing;
-  if (missing.empty()) return {server.replicas.place, "the files name no storage of this Vault; " + only};
+  if (missing.empty()) return {server.replicas.place, "the files name no storage backend for this Vault; " + only};
   return {missing.front().place,
           fmt::format("the storage of this Vault is not known, because {} is not read; {}. If that is its storage, set the variable "
                       "VAULT_RAFT_NODE_ID",
@@ -130,7 +130,8 @@ Error refusal_of_vault(const SeenProgram& server) {
 void read_more_of_vault(const SeenProgram& server, std::span<const SourceFile> files, Deployment& deployment) {
   if (is_raft_assumed(server))
     deployment.warnings.push_back(
-        {server.replicas.place, "the files name no storage of this Vault; the scenario assumes Raft storage, because its pods have a volume claim"});
+        {server.replicas.place,
+         "the files name no storage backend for this Vault. The scenario assumes Raft storage, because its pods have a volume claim"});
   read_seal(server, files, deployment);
 }
 

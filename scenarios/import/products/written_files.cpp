@@ -63,7 +63,7 @@ void add_written_files(const Node& writer, const Configuration& own, MadeNodes& 
     if (const Node* value = variable.find("value")) {
       if (has_settings(value->text)) add(*value);
     } else if (is_named_so && below(variable, {"valueFrom", "fieldRef"}) == nullptr) {
-      configuration.missing.push_back({"the variable " + name, {}, variable.place, "the scenario has the product's defaults for the settings in it"});
+      configuration.missing.push_back({"the variable " + name, {}, variable.place, "the scenario uses the product's defaults for the settings in it"});
     }
   }
   for (const Node* word : command_of(writer))

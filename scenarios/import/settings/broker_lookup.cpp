@@ -147,7 +147,8 @@ const BrokerProperty* BrokerLookup::find(const SettingNames& names) {
     ignore(*now, "Camunda " + release_ + " does not read it", names[1]);
     return before;
   }
-  if (before != nullptr && before->value != now->value) ignore(*before, "since 8.8, the new name wins, and " + now->label + " sets it", names[0]);
+  if (before != nullptr && before->value != now->value)
+    ignore(*before, "since 8.8, the new name takes precedence, and " + now->label + " sets it", names[0]);
   return now;
 }
 

@@ -182,7 +182,7 @@ class TableReader {
       return lookup_.leave_unread(first, "add the partitions of all physical tenants");
     partitions = {static_cast<int>(sum), first.how + fmt::format(": the sum of {} physical tenants", tenants.size()), first.place, true};
     deployment_.warnings.push_back(
-        {first.place, fmt::format("{} physical tenants have {} partitions together; the scenario spreads the load evenly over them", tenants.size(), sum)});
+        {first.place, fmt::format("{} physical tenants have {} partitions in total. The scenario spreads the load evenly over them", tenants.size(), sum)});
   }
 
   void read_settings() {
@@ -282,7 +282,7 @@ class TableReader {
     if (off != nullptr) set(table::flush_delay.key, "30s", *off, "; assumed: Linux writes to the disk after 30 s");
     if (const BrokerProperty* late = off != nullptr ? off : delay.value > 0 ? delay.property : nullptr)
       deployment_.warnings.push_back(
-          {late->place, late->label + ": brokers acknowledge writes before they are on the disk, so a crash of machines can lose them"});
+          {late->place, late->label + ": brokers acknowledge writes before they are on the disk, so writes can be lost if machines crash"});
   }
 
   // Up to 8.9, the limit applies to each partition by default.
@@ -337,7 +337,7 @@ class TableReader {
       write(table::vegas_alpha, alpha);
       write(table::vegas_beta, beta);
     } else {
-      lookup_.leave_unread(*algorithm, "a scenario knows aimd, vegas and fixed, and assumes aimd");
+      lookup_.leave_unread(*algorithm, "scenarios support only aimd, vegas and fixed, so aimd is assumed");
     }
   }
 
@@ -350,7 +350,7 @@ class TableReader {
     if (limit.property == nullptr) return lookup_.leave_unread(*on, "it needs a limit above 0");
     write(table::write_limit, limit);
     if (throttles == nullptr) return;
-    if (least.value > limit.value) return lookup_.leave_unread(*throttles, "its minimum lies above the limit");
+    if (least.value > limit.value) return lookup_.leave_unread(*throttles, "its minimum is above the limit");
     set(table::backlog.key, setting_text(SettingUnit::count, backlog.value), backlog.property != nullptr ? *backlog.property : *throttles);
     write(table::least_writes, least);
     write(table::resolution, resolution);
@@ -365,14 +365,14 @@ class TableReader {
       return;
     }
     if (schedule == nullptr)
-      return lookup_.leave_unread(
-          *store, "the brokers have no schedule of backups; unless a CronJob in the files takes them, give 'operations.backup.every'");
+      return lookup_.leave_unread(*store,
+                                  "the brokers have no backup schedule. Unless a CronJob in the files takes them, give 'operations.backup.every'");
     const auto every_s = schedule_seconds(schedule->value);
     if (!every_s || *every_s < 1 || *every_s > 365 * table::day_s || release_ == "8.8")  // The broker has a scheduler since 8.9.
       return lookup_.leave_unread(*schedule, "give 'operations.backup.every'");
     set("operations.backup.every", setting_text(SettingUnit::time, *every_s), *schedule);
     if (continuous != nullptr) set("operations.backup.continuous", "true", *continuous);
-    lookup_.leave_unread(*store, "backups are assumed to outlive their region (operations.backup.place)", Bearing::small);
+    lookup_.leave_unread(*store, "backups are assumed to survive the loss of the region (operations.backup.place)", Bearing::small);
   }
 
   // Each exporter may have its own retention. The longest one counts.

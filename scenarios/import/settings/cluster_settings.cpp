@@ -71,8 +71,9 @@ void add_extra_files(Asked& asked, const std::string& path, BrokerProperties& pr
     const std::vector<BrokerProperty> found = own.ranked();
     const auto is_of_broker = [](const BrokerProperty& one) { return one.name.starts_with("camunda.") || one.name.starts_with("zeebe.broker."); };
     if (std::any_of(found.begin(), found.end(), is_of_broker))
-      warnings.push_back({file.place, path + ": the settings in " + shown_name(file.key) +
-                                          " are taken as read; the broker reads them only if spring.config.import or the like names the file"});
+      warnings.push_back(
+          {file.place, path + ": the settings in " + shown_name(file.key) +
+                           " are assumed to apply. The broker reads them only if spring.config.import or a similar setting names the file"});
   }
 }
 
@@ -80,7 +81,7 @@ void add_extra_files(Asked& asked, const std::string& path, BrokerProperties& pr
 void assume_brokers_default(const Node& configuration, const std::string& base, const char* key, Said<int>& out, Errors& warnings) {
   if (!out.how.empty()) return;
   out = {1, origin_of(configuration, base + ".configuration") + " sets none, so the broker's default applies", configuration.place, true};
-  warnings.push_back({configuration.place, base + ".configuration replaces the chart's settings, and " + key + " is not among them: the broker's default is 1"});
+  warnings.push_back({configuration.place, base + ".configuration replaces the chart's settings, and " + key + " is not among them. The broker's default is 1"});
 }
 
 // The place of `path` in the files. If it is missing there, the place of the nearest level above it.
@@ -102,12 +103,13 @@ void check_cluster_size(Asked& asked, const std::string& base, const Node& value
   const Said<int>&brokers = deployment.brokers, &replication = deployment.replication;
   for (const auto& [said, key] :
        {std::pair(&brokers, ".clusterSize"), {&deployment.partitions, ".partitionCount"}, {&replication, ".replicationFactor"}})
-    if (said->how.empty()) asked.error(place_of(values, base + key), base + key + ": null takes the chart's default away; the brokers need a number");
+    if (said->how.empty())
+      asked.error(place_of(values, base + key), base + key + ": null removes the chart's default, but the brokers need a number");
   if (!asked.errors().empty()) return;
   if (brokers.value != started.value && !is_zone_aware(asked, base))
     deployment.warnings.push_back(
         {brokers.place,
-         fmt::format("the brokers expect a cluster of {0}, but the chart starts {1}: set {2}.clusterSize to {0} too", brokers.value, started.value, base)});
+         fmt::format("the brokers expect a cluster of {0}, but the chart starts {1}. Set {2}.clusterSize to {0} too", brokers.value, started.value, base)});
   if (replication.value > brokers.value)
     asked.error(replication.is_given ? replication.place : brokers.place,
                 fmt::format("{}: replicationFactor {} needs as many brokers; clusterSize is {}", base, replication.value, brokers.value));

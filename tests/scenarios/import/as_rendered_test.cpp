@@ -17,7 +17,7 @@ TEST(AsRendered, SpreadConstraintsNeedAChartThatHasThem) {
   for (const char* version : {"13.12.3", "13.9.0", "~14.7.0", "14.2.x"}) EXPECT_EQ(spread_with(version), Spread::node) << version;
   for (const char* version : {"13.12.4", "~13.12.0", "14.10.0", "^14.0.0", "8.9.3"}) EXPECT_EQ(spread_with(version), Spread::scheduler) << version;
   EXPECT_THAT(import_helm({spread}, {.chart_version = "8.9", .exact_chart = "14.6.1"}).warnings,
-              HasSubstr("a.yaml:1:44: chart 14.6.1 ignores orchestration.topologySpreadConstraints, which came with chart 14.8.0"));
+              HasSubstr("a.yaml:1:44: chart 14.6.1 ignores orchestration.topologySpreadConstraints, which was added in chart 14.8.0"));
   EXPECT_THAT(import_helm({spread}).text, HasSubstr("assumed: chart 14.8.0 or later"));
 }
 
@@ -55,7 +55,7 @@ TEST(AsRendered, AnUmbrellaChartKeepsItsOwnSections) {
   }
   const Imported both = import_helm({"orchestration: {clusterSize: 9}\ncamunda-platform: {orchestration: {clusterSize: 4}}\n"});
   EXPECT_EQ(both.scenario.clusters.at(0).brokers, 4);
-  EXPECT_THAT(both.warnings, HasSubstr("gets only 'camunda-platform' and 'global'"));
+  EXPECT_THAT(both.warnings, HasSubstr("receives only 'camunda-platform' and 'global'"));
 }
 
 TEST(AsRendered, ComposeFilesAndSettingsOfProgramsHoldNoValues) {

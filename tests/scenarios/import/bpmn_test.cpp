@@ -244,7 +244,7 @@ TEST(Bpmn, RulesNameElementsByIdOrByName) {
   EXPECT_EQ(refusal("needs aproval", 0.5),
             "a.bpmn:2:1: the process 'order' has no sequence flow or boundary event 'needs aproval'; did you mean 'needs approval'?\n");
   EXPECT_THAT(refusal("no", 0.5), HasSubstr("'no' is the name of 2 elements; write an id instead, such as 'g-end' or 'h-a'"));
-  EXPECT_THAT(refusal("start-g", 0.5), HasSubstr("'start-g' is no branch of a decision"));
+  EXPECT_THAT(refusal("start-g", 0.5), HasSubstr("'start-g' is not a branch of a decision"));
   EXPECT_THAT(refusal("g-a", 80), HasSubstr("the share of 'g-a' is 80; expected a number from 0 to 1"));
   EXPECT_THAT(errors_of(text, {.shares = {{"g-a", 0.5}, {"needs approval", 0.6}}}), HasSubstr("already has another number"));
   EXPECT_THAT(errors_of(text, {.repeats = {{"a", 2}}}), HasSubstr("has no multi-instance or loop activity 'a'; there are none"));

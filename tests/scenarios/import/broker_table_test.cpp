@@ -159,7 +159,7 @@ TEST(BrokerTable, ReadsOldVariablesOfValuesAndNamesTheirBackupStore) {
        "    - {name: ZEEBE_BROKER_CLUSTER_RAFT_FLUSH_ENABLED, value: 'false'}\n    - {name: ZEEBE_BROKER_DATA_BACKUP_STORE, value: AZURE}\n"});
   EXPECT_FALSE(imported.scenario.clusters.at(0).profile.priority_election);
   EXPECT_EQ(imported.scenario.clusters.at(0).profile.flush.delay, 30s);
-  EXPECT_THAT(imported.warnings, HasSubstr("a crash of machines can lose them"));
+  EXPECT_THAT(imported.warnings, HasSubstr("writes can be lost if machines crash"));
   EXPECT_THAT(imported.warnings, HasSubstr("a.yaml:5:53: ZEEBE_BROKER_DATA_BACKUP_STORE is not read"));
 }
 

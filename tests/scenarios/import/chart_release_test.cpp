@@ -62,8 +62,8 @@ TEST(ChartRelease, APreReleaseMayReadKeysThatTheFinalChartLacks) {
 
 TEST(ChartRelease, ThatIsTooOldOrUnknownIsRefusedByName) {
   EXPECT_EQ(import_helm({"zeebe: {image: {tag: 8.3.7}}\n"}).errors,
-            "a.yaml:1:22: the chart of Camunda 8.3 is too old: the import reads those of 8.5 to 8.10\n");
-  EXPECT_THAT(import_helm({"orchestration: {image: {tag: 8.12.0}}\n"}).errors, HasSubstr("no chart is known of Camunda 8.12"));
+            "a.yaml:1:22: the chart of Camunda 8.3 is too old. The import supports the charts of 8.5 to 8.10\n");
+  EXPECT_THAT(import_helm({"orchestration: {image: {tag: 8.12.0}}\n"}).errors, HasSubstr("there is no known chart for Camunda 8.12"));
 }
 
 TEST(ChartRelease, WithoutAVersionIsTheNewestThatKnowsTheKeys) {

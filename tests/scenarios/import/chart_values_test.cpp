@@ -93,7 +93,7 @@ TEST(ChartValues, HaveTheVersionOfTheRepositoryThatAReleaseRefersTo) {
   EXPECT_EQ(size_of(import_helm({repository + "---\napiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: engine}\nspec:\n"
                                               "  chartRef: {kind: OCIRepository, name: engine}\n  values: {orchestration: {clusterSize: 4}}\n"})),
             (Size{4, 3, 3, "zeebe-8.8"}));
-  EXPECT_THAT(import_helm({repository}).errors, HasSubstr("sets no values of it"));
+  EXPECT_THAT(import_helm({repository}).errors, HasSubstr("sets none of its values"));
 }
 
 TEST(ChartValues, AreFoundInAHelmChartOfK3s) {
@@ -140,12 +140,12 @@ TEST(ChartValues, OfAnotherChartAreRefused) {
             "up to 8.7 "
             "from 'zeebe'\n");
   EXPECT_THAT(errors("orchestation: {clusterSize: 5}\n"), HasSubstr("did you mean 'orchestration'?"));
-  EXPECT_THAT(errors("zeebe.clusterSize: 5\n"), HasSubstr("each part is a level of its own, as in 'zeebe: {clusterSize: ...}'"));
+  EXPECT_THAT(errors("zeebe.clusterSize: 5\n"), HasSubstr("nest the parts of the key, as in 'zeebe: {clusterSize: ...}'"));
   EXPECT_THAT(errors("zeebe: {broker: {cluster: {clusterSize: 5}}}\n"), HasSubstr("this is an application.yaml"));
   EXPECT_THAT(errors("services:\n  zeebe: {image: 'camunda/zeebe:8.7.3', command: [x]}\n  operate: {image: 'camunda/operate:8.7.3'}\n"),
               HasSubstr("there is only 'services'"));
   EXPECT_THAT(errors("apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: search}\nspec: {values: {replicas: 3}}\n"),
-              HasSubstr("HelmRelease 'search' in line 4 sets no values of it"));
+              HasSubstr("HelmRelease 'search' in line 4 sets none of its values"));
   EXPECT_THAT(errors("camunda-a: {zeebe: {clusterSize: 3}}\ncamunda-b: {zeebe: {clusterSize: 5}}\n"),
               HasSubstr("values for several releases of the chart: 'camunda-a' in line 1, 'camunda-b' in line 2"));
 }

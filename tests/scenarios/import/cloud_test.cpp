@@ -43,7 +43,7 @@ TEST(ImportedCloud, AnUnknownClassIsNoDiskOfACloud) {
   }
   for (const char* name : {"ebs-sc", "managed-csi", "nfs-client"}) EXPECT_FALSE(is_lost(name)) << name;
   EXPECT_THAT(import_helm({"orchestration: {pvcStorageClassName: fast}\n"}).warnings,
-              HasSubstr("assumes that a broker loses its data with its node"));
+              HasSubstr("assumes that a broker loses its data when its node is lost"));
 }
 
 TEST(ImportedCloud, TheDriverOfAClassSaysThatItOutlivesNodes) {

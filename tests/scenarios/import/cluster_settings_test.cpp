@@ -32,7 +32,8 @@ TEST(ClusterSettings, OfCompressionAreReadUnderBothNames) {
   EXPECT_EQ(compression_of("orchestration: {env: [{name: CAMUNDA_CLUSTER_COMPRESSIONALGORITHM, value: NONE}, " + old_name + "]}\n"), Compression::none);
   EXPECT_EQ(compression_of("orchestration: {extraConfiguration: [{file: a.yaml, content: 'camunda.cluster.compression-algorithm: snappy'}]}\n"),
             Compression::snappy);
-  EXPECT_THAT(import_helm({"zeebe: {env: [{name: ZEEBE_BROKER_CLUSTER_MESSAGECOMPRESSION, value: LZ4}]}\n"}).warnings, HasSubstr("'LZ4' is none of"));
+  EXPECT_THAT(import_helm({"zeebe: {env: [{name: ZEEBE_BROKER_CLUSTER_MESSAGECOMPRESSION, value: LZ4}]}\n"}).warnings,
+              HasSubstr("'LZ4' is not NONE, GZIP or SNAPPY"));
 }
 
 TEST(ClusterSettings, OfFilesWinOverTheChartsKeysButNotOverVariables) {
@@ -65,7 +66,7 @@ TEST(ClusterSettings, OfACompleteConfigurationReplaceThoseOfTheChart) {
   const Imported imported = import_helm({"orchestration:\n  partitionCount: 8\n  configuration: |\n    zeebe.broker.cluster.replicationFactor: 3\n"});
   EXPECT_EQ(cluster_of(imported).partitions, 1);
   EXPECT_EQ(cluster_of(imported).replication, 3);
-  EXPECT_THAT(imported.warnings, HasSubstr("partitionCount is not among them: the broker's default is 1"));
+  EXPECT_THAT(imported.warnings, HasSubstr("partitionCount is not among them. The broker's default is 1"));
 }
 
 TEST(ClusterSettings, ThatCannotBeReadAreReported) {
@@ -78,7 +79,7 @@ TEST(ClusterSettings, ThatCannotBeReadAreReported) {
 TEST(ClusterSettings, MustStartAsManyBrokersAsTheyExpect) {
   const Imported imported = import_helm({"orchestration: {env: [{name: CAMUNDA_CLUSTER_SIZE, value: 5}]}\n"});
   EXPECT_EQ(cluster_of(imported).brokers, 5);
-  EXPECT_THAT(imported.warnings, HasSubstr("the brokers expect a cluster of 5, but the chart starts 3: set orchestration.clusterSize to 5 too"));
+  EXPECT_THAT(imported.warnings, HasSubstr("the brokers expect a cluster of 5, but the chart starts 3. Set orchestration.clusterSize to 5 too"));
 }
 
 }  // namespace cluster_settings_test

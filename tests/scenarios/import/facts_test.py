@@ -227,7 +227,7 @@ class Clusters(Case):
     def test_very_many_members_are_said_not_to_be_checked(self):
         names = [f"n{i}" for i in range(51)]
         for text in (self.services(RABBIT, **dict.fromkeys(names, {})), self.imported(*(stateful_set(name, 1, {"image": TIKV}) for name in names))):
-            self.assertIn("it is not checked that their settings join them", text)
+            self.assertIn("the import does not check that their settings join them", text)
         self.assertIn("the files have 50 clusters", self.services(RABBIT, **dict.fromkeys(names[1:], {})))
 
     def test_workloads_are_joined_by_their_settings_too(self):
@@ -316,14 +316,14 @@ class Products(Case):
 
     def test_the_resource_of_redpanda(self):
         usual = self.redpanda()
-        for part in ("brokers: 3", "size: 20Gi", "memory: 2560Mi", "maxUnavailable: 1", "placement: random", "the spread over zones is a wish"):
+        for part in ("brokers: 3", "size: 20Gi", "memory: 2560Mi", "maxUnavailable: 1", "placement: random", "the spread over zones is only a preference"):
             self.assertIn(part, usual)
-        self.assertNotIn("nothing forbids two brokers", usual)
+        self.assertNotIn("no rule keeps brokers on separate nodes", usual)
         text = self.redpanda(statefulset={"replicas": 5, "podAntiAffinity": {"type": "soft"}}, image={"tag": "v24.3.1"}, rackAwareness={"enabled": True},
                              storage={"persistentVolume": {"size": "100Gi", "storageClass": "io2"}}, config={"cluster": {"default_topic_partitions": 12}},
                              resources={"cpu": {"cores": 6}, "memory": {"container": {"max": "20Gi"}}})
         self.assertSize(text, 5, 12, 3)
-        for part in ("size: 100Gi", "type: io2", "m6i.2xlarge", "placement: across-zones", "nothing forbids two brokers", "redpanda:v24.3.1"):
+        for part in ("size: 100Gi", "type: io2", "m6i.2xlarge", "placement: across-zones", "no rule keeps brokers on separate nodes", "redpanda:v24.3.1"):
             self.assertIn(part, text)
         self.assertIn("5 brokers", self.nines("run all.yaml --method exact"))
         self.assertIn("no persistent volume", self.redpanda(storage={"persistentVolume": {"enabled": False}}))
@@ -385,7 +385,7 @@ class Machines(Case):
             self.assertIn(machine + " # assumed", text)
             self.assertNotIn("Camunda", text)
             answer = self.nines("run all.yaml --method exact")
-            self.assertRegex(answer, "assumed, because the files do not say it: [^.]*machine")
+            self.assertRegex(answer, "assumed, because the files do not specify them: [^.]*machine")
             self.assertNotIn("has room", answer)
         self.assertIn("type: m5.large # --machine", self.nines("import all.yaml --machine m5.large"))
 

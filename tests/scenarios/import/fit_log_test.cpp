@@ -56,10 +56,10 @@ TEST(FitLog, AWarningSaysWhatASharedModeCannotExpress) {
   const std::string two = head + "2024-03-01 09:00,2024-03-01 11:00,\"db1, db2\",switch\n";
   const Fitted of_three = fitted(two, 3);
   EXPECT_NEAR(hours_a_year(of_three.majority_share), 2, 0.01);
-  EXPECT_THAT(of_three.warnings, HasSubstr("they give 6 h, the log has 4 h (50 % more)"));
+  EXPECT_THAT(of_three.warnings, HasSubstr("they give 6 h, but the log has 4 h (50 % more)"));
   EXPECT_THAT(fitted(two, 9).warnings, HasSubstr("up to 2 of the 9 elements failed together, in 1 event with 100 % of the downtime"));
   EXPECT_THAT(fitted(two, 3, year, {.name = "", .effect = failure::Effect::cut}).warnings,
-              HasSubstr("miss the time with at least 2 of the 3 elements down"));
+              HasSubstr("do not match the time with at least 2 of the 3 elements down"));
   EXPECT_EQ(fitted(two, 3, year, {.name = "", .scope = failure::Scope::zone}).modes.at("switch-shared").scope, failure::Scope::region);
   EXPECT_EQ(fitted(two, 2, year, {.name = "", .scope = failure::Scope::cluster}).modes.count("switch"), 1U) << "clusters are separate systems";
 }
@@ -113,7 +113,7 @@ TEST(FitLog, RowsOfNoLengthAreNoFaults) {
   EXPECT_NEAR(fit.element_share * 30 * 24, 1, 0.001);
   EXPECT_EQ(fit.modes.at("outage").scope, failure::Scope::cluster);
   EXPECT_THAT(fit.yaml, Not(HasSubstr("sigma"))) << "equal durations do not scatter";
-  EXPECT_THAT(fit.warnings, HasSubstr("records of no length (27) count as no fault"));
+  EXPECT_THAT(fit.warnings, HasSubstr("zero-length records (27) do not count as faults"));
 }
 
 TEST(FitLog, RowsThatTouchOrOverlapKeepTheirCauses) {
@@ -180,7 +180,7 @@ TEST(FitLog, FewFaultsKeepTheirOwnRatesAndGetAnOffer) {
   const Fitted updated = fitted(text, 3, year, {.name = "", .rates = FitRequest::Rates::updated, .catalog = public_cloud()});
   EXPECT_LT(seconds_a_year / updated.modes.at("node-loss").up_time.mean_s(), 2);
   EXPECT_GT(seconds_a_year / updated.modes.at("node-replacement").up_time.mean_s(), 0.096);
-  EXPECT_THAT(updated.warnings, HasSubstr("the modes miss the log's downtime"));
+  EXPECT_THAT(updated.warnings, HasSubstr("the fitted modes do not match the log's downtime"));
 }
 
 TEST(FitLog, SeveralServicesAreSeveralSystems) {

@@ -129,7 +129,7 @@ void expect_close_or_stated(double ratio, const std::string& warnings, const cha
 
 constexpr std::uint64_t logs_of_each_form = 30, all_logs = 8 * logs_of_each_form;
 
-// Returns the number of logs with a warning that the modes miss the downtime.
+// Returns the number of logs with a warning that the fitted modes do not match the downtime.
 std::uint64_t check_random_logs(Kind kind) {
   std::uint64_t missed = 0;
   for (const Form form : {Form::table, Form::spreadsheet, Form::one_system, Form::pager_export, Form::status_page, Form::google, Form::prometheus, Form::opsgenie}) {
@@ -138,9 +138,9 @@ std::uint64_t check_random_logs(Kind kind) {
       const Fitted fit = fitted(text_in_form(log, form), static_cast<std::uint64_t>(log.elements), std::chrono::seconds{log.steps * log.step_s});
       SCOPED_TRACE(fmt::format("form {}, seed {}\n{}", static_cast<int>(form), seed, fit.yaml));
       const auto [of_element, of_majority] = true_shares(log);
-      expect_close_or_stated(fit.element_share / of_element, fit.warnings, "miss the log's downtime");
-      if (log.elements > 1 && of_majority > 0) expect_close_or_stated(fit.majority_share / of_majority, fit.warnings, "miss the time with");
-      missed += fit.warnings.find("the modes miss") != std::string::npos ? 1U : 0U;
+      expect_close_or_stated(fit.element_share / of_element, fit.warnings, "do not match the log's downtime");
+      if (log.elements > 1 && of_majority > 0) expect_close_or_stated(fit.majority_share / of_majority, fit.warnings, "do not match the time with");
+      missed += fit.warnings.find("the fitted modes do not match") != std::string::npos ? 1U : 0U;
     }
   }
   fmt::print("{} of {} logs have a warning\n", missed, all_logs);

@@ -50,11 +50,11 @@ TEST(ImportForms, AreFoundByTheirContent) {
 }
 
 TEST(ImportForms, AFileThatIsNotUnderstoodNeverBecomesACluster) {
-  EXPECT_THAT(import_files({{"ci.yaml", "name: a workflow\n"}}).errors, HasSubstr("ci.yaml:1:1: this file is of no known form"));
+  EXPECT_THAT(import_files({{"ci.yaml", "name: a workflow\n"}}).errors, HasSubstr("ci.yaml:1:1: the format of this file is not recognised"));
   EXPECT_THAT(import_files({{"a.yaml", application}, {"b.yaml", "colour: red\n"}}).errors, HasSubstr("b.yaml:1:1"));
-  EXPECT_THAT(import_files({{"a.yaml", "camunda: {client: {mode: self-managed}}\n"}}).errors, HasSubstr("does not say the size of the cluster"));
+  EXPECT_THAT(import_files({{"a.yaml", "camunda: {client: {mode: self-managed}}\n"}}).errors, HasSubstr("does not set the size of the cluster"));
   EXPECT_THAT(import_files({{"a.yaml", "services: {web: {image: nginx}}\n"}}).errors, HasSubstr("no service of this Compose file runs a broker"));
-  EXPECT_THAT(import_files({{"a.yaml", "apiVersion: nines/v1\n"}}).errors, HasSubstr("this is a file of nines"));
+  EXPECT_THAT(import_files({{"a.yaml", "apiVersion: nines/v1\n"}}).errors, HasSubstr("this is already a nines file"));
 }
 
 TEST(ImportForms, GiveTheSameScenarioInEveryEncoding) {
@@ -137,7 +137,7 @@ TEST(ImportApplication, MarksReleasePlatformAndPlacesAsAssumed) {
   EXPECT_THAT(imported.warnings, HasSubstr("do not say where the brokers run"));
   const Imported old = import_files({{"a.properties", "zeebe.broker.cluster.clusterSize=3\nzeebe.broker.cluster.electionTimeout=4s\n"}});
   EXPECT_THAT(old.text, AllOf(HasSubstr("profile: camunda-8.7"), HasSubstr("electionTimeout: 4s")));
-  EXPECT_THAT(old.warnings, HasSubstr("does not say the replication"));
+  EXPECT_THAT(old.warnings, HasSubstr("does not set the replication"));
 }
 
 TEST(ImportTopology, KeepsReplicasThatDifferFromRoundRobin) {
@@ -171,9 +171,9 @@ TEST(ImportForms, ValuesOfOtherChartsAreRefusedOrNamed) {
   const std::string dashboards = "grafana:\n  dashboards:\n    default:\n      zeebe: {url: 'https://example.org/zeebe.json'}\n";
   EXPECT_THAT(import_files({{"a.yaml", dashboards}}).errors, HasSubstr("For the values of another chart, import the output of 'helm template'"));
   EXPECT_THAT(import_files({{"a.yaml", "elasticsearch: {enabled: true}\n"}}).warnings,
-              HasSubstr("a.yaml:1:1: these could be the values of any chart"));
+              HasSubstr("a.yaml:1:1: these values could belong to any chart"));
   EXPECT_THAT(import_files({{"a.yaml", "orchestration: {pvcSize: 9Gi}\n"}}).warnings, Not(HasSubstr("any chart")));
-  EXPECT_EQ(import_files({{"a.yaml", "zeebe:\n  pvcSize: 1Gi\n  pvcSize: 2Gi\n"}}).errors, "a.yaml:3:3: the key 'pvcSize' is there twice\n");
+  EXPECT_EQ(import_files({{"a.yaml", "zeebe:\n  pvcSize: 1Gi\n  pvcSize: 2Gi\n"}}).errors, "a.yaml:3:3: the key 'pvcSize' is listed twice\n");
 }
 
 TEST(ImportForms, NameTheCauseOfWrongWhiteSpace) {
@@ -226,7 +226,7 @@ TEST(ImportCompose, CountsTheMembersThatOtherProductsList) {
   EXPECT_THAT(part.warnings, HasSubstr("the files start 1 of 3 brokers"));
   const std::string kafka = "{image: apache/kafka, environment: {KAFKA_PROCESS_ROLES: controller, KAFKA_CONTROLLER_QUORUM_VOTERS: '1@a:9093'}}\n";
   EXPECT_THAT(services("  a: " + kafka + "  b: " + kafka).warnings,
-              HasSubstr("KAFKA_CONTROLLER_QUORUM_VOTERS names 1 and the files start 2 members"));
+              HasSubstr("the number of members is 1 in KAFKA_CONTROLLER_QUORUM_VOTERS, but the files start 2"));
   EXPECT_EQ(size_of(services("  a: " + kafka + "  shell: {image: apache/kafka, command: sleep 1d}\n")), std::tuple(1, 1, 1));
   EXPECT_THAT(services("  a: {image: redpanda}\n  b: {image: redpanda}\n").warnings, HasSubstr("the cluster of b is not read"));
 }

@@ -28,7 +28,7 @@ TEST(ImportHelm, OfNoFileIsTheChartsDefaults) {
   EXPECT_DOUBLE_EQ(cluster.cpu_limit, 2);
   EXPECT_EQ(imported.scenario.topology.pools.at(0).disk.size_bytes, 32LL << 30);
   EXPECT_THAT(imported.text, HasSubstr("# chart 8.9: orchestration.clusterSize"));
-  EXPECT_THAT(imported.warnings, HasSubstr("no spread over zones is asked for"));
+  EXPECT_THAT(imported.warnings, HasSubstr("no rule spreads the brokers over zones, so they may all run in one zone"));
   EXPECT_THAT(imported.warnings, HasSubstr("no secondary storage is configured"));
 }
 
@@ -77,13 +77,13 @@ TEST(ImportHelm, ReadsTheNodeLabelsThatAllPartsRequire) {
 
 TEST(ImportHelm, TakesADefaultAwayWhereNullStands) {
   const Imported imported = import_helm({"orchestration: {affinity: {podAntiAffinity: null}, resources: null}\n"});
-  EXPECT_THAT(imported.warnings, HasSubstr("nothing forbids two brokers on one node"));
+  EXPECT_THAT(imported.warnings, HasSubstr("no rule keeps brokers on separate nodes"));
   EXPECT_EQ(cluster_of(imported).cpu_limit, 0);
 }
 
 TEST(ImportHelm, RefusesNullWhereTheBrokersNeedANumber) {
   EXPECT_EQ(import_helm({"orchestration:\n  clusterSize: 3\n  partitionCount:\n"}).errors,
-            "a.yaml:3:3: orchestration.partitionCount: null takes the chart's default away; the brokers need a number\n");
+            "a.yaml:3:3: orchestration.partitionCount: null removes the chart's default, but the brokers need a number\n");
   EXPECT_THAT(import_helm({"orchestration:\n"}).errors, HasSubstr("orchestration.clusterSize: null"));
 }
 
@@ -126,7 +126,7 @@ TEST(ImportHelm, TakesAWishForASpreadAndSaysThatItIsOne) {
       import_helm({"orchestration: {topologySpreadConstraints: [{labelSelector: {}, maxSkew: 2, topologyKey: topology.kubernetes.io/zone, "
                    "whenUnsatisfiable: ScheduleAnyway}]}\n"});
   EXPECT_EQ(cluster_of(imported).spread, Spread::scheduler);
-  EXPECT_THAT(imported.warnings, HasSubstr("is a wish"));
+  EXPECT_THAT(imported.warnings, HasSubstr("is only a preference"));
   EXPECT_THAT(imported.warnings, HasSubstr("maxSkew 2"));
 }
 
@@ -138,7 +138,7 @@ TEST(ImportHelm, KnowsAntiAffinityOnZones) {
   const Imported three = import_helm({with("3")});
   EXPECT_EQ(cluster_of(three).spread, Spread::scheduler);
   EXPECT_THAT(three.warnings, Not(HasSubstr("zone")));
-  EXPECT_THAT(import_helm({with("4")}).warnings, HasSubstr("never two brokers in a zone, and 4 brokers for 3 zones"));
+  EXPECT_THAT(import_helm({with("4")}).warnings, HasSubstr("only one broker per zone, but there are 4 brokers for 3 zones"));
 }
 
 TEST(ImportHelm, TakesZonesFromWhatRestrictsTheNodes) {
@@ -150,7 +150,7 @@ TEST(ImportHelm, TakesZonesFromWhatRestrictsTheNodes) {
   EXPECT_EQ(imported.scenario.topology.regions[0].zones.at(1).name, "eu-west-1/eu-west-1b");
   EXPECT_EQ(imported.scenario.catalogs.prices, "aws");
   const Imported one = import_helm({"orchestration: {nodeSelector: {topology.kubernetes.io/zone: eu-west-1a}}\n"});
-  EXPECT_THAT(one.warnings, HasSubstr("all brokers stand in the zone eu-west-1/eu-west-1a"));
+  EXPECT_THAT(one.warnings, HasSubstr("all brokers run in the zone eu-west-1/eu-west-1a"));
 }
 
 // The chart's templates set nodeId = ordinal * regions + regionId, so the brokers with even numbers run in the first of two regions.
@@ -164,23 +164,24 @@ TEST(ImportHelm, DealsBrokersOverRegionsByTheirNumber) {
   EXPECT_EQ(cluster_of(imported).spread, Spread::scheduler);
   EXPECT_EQ(cluster_of(imported).placement, Placement::round_robin);
   EXPECT_THAT(imported.text, HasSubstr("nodeId = ordinal * 2 + regionId"));
-  EXPECT_THAT(imported.warnings, HasSubstr("the loss of the region eu-west-2 stops 8 of 8 partitions until people intervene"));
+  EXPECT_THAT(imported.warnings, HasSubstr("the loss of the region eu-west-2 stops 8 of 8 partitions until operators intervene"));
 }
 
 TEST(ImportHelm, WarnsOfWhatWillHurt) {
   EXPECT_THAT(import_helm({"orchestration: {replicationFactor: 2}\n"}).warnings,
-              HasSubstr("a.yaml:1:36: orchestration.replicationFactor 2: both replicas must run"));
+              HasSubstr("a.yaml:1:36: orchestration.replicationFactor 2: both replicas must be up"));
   EXPECT_THAT(import_helm({"global: {multiregion: {regions: 2}}\norchestration: {clusterSize: 5}\n"}).warnings,
-              HasSubstr("a.yaml:2:30: orchestration.clusterSize 5 is no multiple of 2 regions"));
+              HasSubstr("a.yaml:2:30: orchestration.clusterSize 5 is not a multiple of the 2 regions"));
   const std::string spread =
       "orchestration: {clusterSize: SIZE, topologySpreadConstraints: [{labelSelector: {}, topologyKey: topology.kubernetes.io/zone}]}\n";
   const auto with = [&](const std::string& size) { return std::string(spread).replace(spread.find("SIZE"), 4, size); };
-  EXPECT_THAT(import_helm({with("4")}, {.zones = 2}).warnings, HasSubstr("3 replicas over 2 zones, an even number, leave too few"));
-  EXPECT_THAT(import_helm({with("4")}, {.zones = 3}).warnings, HasSubstr("4 brokers are no multiple of 3 zones"));
+  EXPECT_THAT(import_helm({with("4")}, {.zones = 2}).warnings, HasSubstr("With 3 replicas in 2 zones (an even number), too few replicas remain"));
+  EXPECT_THAT(import_helm({with("4")}, {.zones = 3}).warnings, HasSubstr("4 brokers cannot be spread evenly over 3 zones"));
   EXPECT_THAT(import_helm({with("6")}, {.zones = 3}).warnings, Not(HasSubstr("the loss of the zone")));
   EXPECT_THAT(import_helm({"elasticsearch: {enabled: true, master: {replicaCount: 1}}\n"}).warnings,
-              HasSubstr("a.yaml:1:55: Elasticsearch runs once"));
-  EXPECT_THAT(import_helm({}, {.nodes = 2}).warnings, HasSubstr("2 nodes for 3 brokers: never two on one, so some never start"));
+              HasSubstr("a.yaml:1:55: Elasticsearch has only one node"));
+  EXPECT_THAT(import_helm({}, {.nodes = 2}).warnings,
+              HasSubstr("2 nodes for 3 brokers, but the rules allow only one broker per node, so some brokers never start"));
   EXPECT_THAT(import_helm({"orchestration: {persistenceType: memory}\n"}).warnings, HasSubstr("loses its data"));
 }
 
@@ -193,7 +194,8 @@ TEST(ImportHelm, TurnsADisruptionBudgetIntoWhatMayBeDown) {
   EXPECT_EQ(most("minAvailable: 3"), 2);
   EXPECT_EQ(most("maxUnavailable: 30%"), 2);  // 1.5 is rounded up.
   EXPECT_EQ(import_helm({"orchestration: {podDisruptionBudget: {enabled: false, maxUnavailable: 1}}\n"}).scenario.operations->max_unavailable, 0);
-  EXPECT_THAT(import_helm({"orchestration: {podDisruptionBudget: {enabled: true, minAvailable: 3}}\n"}).warnings, HasSubstr("lets no broker go"));
+  EXPECT_THAT(import_helm({"orchestration: {podDisruptionBudget: {enabled: true, minAvailable: 3}}\n"}).warnings,
+              HasSubstr("allows no broker to be evicted"));
 }
 
 TEST(ImportHelm, SaysWhatRunsBesideTheBrokers) {
@@ -216,7 +218,7 @@ TEST(ImportHelm, SaysWhatRunsBesideTheBrokers) {
   const Imported oidc = import_helm({"global: {security: {authentication: {method: oidc}}}\n"});
   EXPECT_THAT(oidc.text, HasSubstr("identityProvider: {runs: external}"));
   const Imported next = import_helm({"elasticsearch: {enabled: true}\n"}, {.chart_version = "8.10"});
-  EXPECT_THAT(next.warnings, HasSubstr("brings no Elasticsearch with it"));
+  EXPECT_THAT(next.warnings, HasSubstr("does not include Elasticsearch"));
   EXPECT_THAT(next.text, HasSubstr("secondaryStorage: off"));
 }
 
@@ -236,12 +238,12 @@ TEST(ImportHelm, KnowsDisksByTheirStorageClass) {
 
 TEST(ImportHelm, IsRefusedWithEveryErrorAtItsPlace) {
   const auto errors = [](const std::string& values) { return import_helm({values}).errors; };
-  EXPECT_EQ(errors(""), "a.yaml:0:0: the file is empty; leave it out where the chart's defaults are meant\n");
-  EXPECT_EQ(errors("# nothing\n"), "a.yaml:0:0: the file is empty; leave it out where the chart's defaults are meant\n");
+  EXPECT_EQ(errors(""), "a.yaml:0:0: the file is empty; to use the chart's defaults, leave the file out\n");
+  EXPECT_EQ(errors("# nothing\n"), "a.yaml:0:0: the file is empty; to use the chart's defaults, leave the file out\n");
   EXPECT_EQ(errors(std::string("a\0b", 3)), "a.yaml:1:2: a NUL byte; a file of values is a text in UTF-8\n");
   EXPECT_EQ(errors("a: &x [*x]\n"), "a.yaml:1:8: an alias inside of what it names: a circle without end\n");
   EXPECT_EQ(errors("- a\n"), "a.yaml:1:1: a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'\n");
-  EXPECT_EQ(errors("a: 1\na: 2\n"), "a.yaml:2:1: the key 'a' is there twice\n");
+  EXPECT_EQ(errors("a: 1\na: 2\n"), "a.yaml:2:1: the key 'a' is listed twice\n");
   EXPECT_EQ(errors("orchestration: 3\n"), "a.yaml:1:16: orchestration: expected a map of keys, not a single value\n");
   EXPECT_EQ(errors("orchestration: {clusterSize: {}, partitionCount: 3.5}\n"),
             "a.yaml:1:30: orchestration.clusterSize: expected a whole number from 1 to 2000, not a map\n"
@@ -250,7 +252,7 @@ TEST(ImportHelm, IsRefusedWithEveryErrorAtItsPlace) {
             "a.yaml:1:30: orchestration.clusterSize: expected a whole number from 1 to 2000, not '{{...'\n");
   EXPECT_THAT(errors("orchestration: {clusterSize: 1}\n"), HasSubstr("replicationFactor 3 needs as many brokers; clusterSize is 1"));
   EXPECT_THAT(errors("orchestration: {enabled: false}\n"), HasSubstr("there are no brokers to import"));
-  EXPECT_THAT(errors("global: {multiregion: {regions: 2, regionId: 2}}\n"), HasSubstr("regionId counts from 0 to 1"));
+  EXPECT_THAT(errors("global: {multiregion: {regions: 2, regionId: 2}}\n"), HasSubstr("regionId must be from 0 to 1"));
   EXPECT_THAT(errors("global: {multiregion: {regions: 9}}\norchestration: {clusterSize: 9}\n"), HasSubstr("9 regions need as many names"));
   EXPECT_THAT(errors("orchestration: {pvcSize: 32 Gigs, resources: {limits: {cpu: fast}}}\n"),
               HasSubstr("orchestration.pvcSize: expected a quantity such as 32Gi"));

@@ -73,10 +73,10 @@ std::tuple<int, int, int> numbers_of(const Imported& imported) {
 TEST(KafkaControllers, DecideTheReplicasTheMinimumAndThePartitions) {
   const Imported silent = import_files(nodes_with(defaults, ""));
   EXPECT_EQ(numbers_of(silent), std::tuple(1, 1, 3));
-  EXPECT_THAT(silent.warnings, HasSubstr("b1.properties:4:1: min.insync.replicas is overruled"));
+  EXPECT_THAT(silent.warnings, HasSubstr("b1.properties:4:1: the controllers override min.insync.replicas"));
   const Imported own = import_files(nodes_with("", defaults));
   EXPECT_EQ(numbers_of(own), std::tuple(3, 2, 6));
-  EXPECT_THAT(own.warnings, Not(testing::AnyOf(HasSubstr("overruled"), HasSubstr("differs"))));
+  EXPECT_THAT(own.warnings, Not(testing::AnyOf(HasSubstr("controllers override"), HasSubstr("differs"))));
 }
 
 TEST(KafkaControllers, AreAskedForIfTheFilesLackThem) {

@@ -57,7 +57,7 @@ TEST(ImportKubectl, FindsBrokersOnTheirZones) {
   EXPECT_THAT(imported.text, HasSubstr("connectors: off"));
   EXPECT_THAT(imported.text, HasSubstr("identityProvider: off"));
   EXPECT_TRUE(cluster.has_services);
-  EXPECT_THAT(imported.warnings, HasSubstr("Elasticsearch runs once"));
+  EXPECT_THAT(imported.warnings, HasSubstr("Elasticsearch has only one node"));
   EXPECT_THAT(imported.warnings, Not(HasSubstr("the loss of the zone")));
 }
 
@@ -92,7 +92,7 @@ TEST(ImportKubectl, ReadsConfigurationsAndTwoRegions) {
   EXPECT_THAT(imported.text, HasSubstr("# london.json:"));
   EXPECT_THAT(imported.warnings, HasSubstr("the loss of the region eu-west-2 stops 4 of 4 partitions"));
   EXPECT_THAT(import_kubectl({list("london.json")}).errors,
-              HasSubstr("a cluster of 4 brokers, and 2 pods: give the lists of its other regions as well"));
+              HasSubstr("the cluster has 4 brokers, but the lists have 2 pods. Give the lists of its other regions as well"));
 }
 
 TEST(ImportKubectl, OfOneMachineWithoutLabelsSaysWhatIsMissing) {
@@ -100,7 +100,7 @@ TEST(ImportKubectl, OfOneMachineWithoutLabelsSaysWhatIsMissing) {
   EXPECT_THAT(imported.warnings, HasSubstr("the pod 'camunda-zeebe-2' is not scheduled"));
   EXPECT_THAT(imported.warnings, HasSubstr("without the label topology.kubernetes.io/zone"));
   EXPECT_THAT(imported.warnings, HasSubstr("1 node for 3 brokers"));
-  EXPECT_THAT(imported.warnings, HasSubstr("all brokers stand in the zone unlabelled/unlabelled"));
+  EXPECT_THAT(imported.warnings, HasSubstr("all brokers run in the zone unlabelled/unlabelled"));
   EXPECT_THAT(import_kubectl({list("kind.json")}, {.regions = {"here"}}).text, HasSubstr("{name: here, zones: [unlabelled]}"));
 }
 
@@ -108,12 +108,12 @@ TEST(ImportKubectl, KeepsBrokersTogetherThatShareANode) {
   const SourceFile pods = list("pods.json");
   // First, broker 0 runs in zone c, and brokers 1 and 2 share a node in zone a. Then six brokers run on three nodes, two on each.
   const Imported uneven = import_kubectl({list("nodes.json"), {"pods.json", replaced(pods.text, "ip-10-0-4-1", "ip-10-0-0-1")}});
-  EXPECT_THAT(uneven.warnings, HasSubstr("some nodes hold more brokers than others"));
+  EXPECT_THAT(uneven.warnings, HasSubstr("some nodes run more brokers than others"));
   std::string six = list("skewed_pods.json").text;
   for (const auto& [from, to] : {std::pair("node-0\"", "node-2\""), std::pair("node-1\"", "node-3\""), std::pair("node-4\"", "node-5\"")})
     six = replaced(six, from, to);
   const Imported even = import_kubectl({list("skewed_nodes.json"), {"pods.json", six}});
-  EXPECT_THAT(even.warnings, Not(HasSubstr("some nodes hold more brokers")));
+  EXPECT_THAT(even.warnings, Not(HasSubstr("some nodes run more brokers")));
   const auto world = to_world(even.scenario);
   std::map<std::size_t, int> brokers_on;
   for (const auto& broker : world.brokers) ++brokers_on[broker.node.index()];
@@ -189,7 +189,7 @@ TEST(ImportKubectl, CountsControlPlanesThatRunBrokers) {
       replaced(list("nodes.json").text, "\"kubernetes.io/hostname\"", "\"node-role.kubernetes.io/control-plane\": \"\", \"kubernetes.io/hostname\"");
   ASSERT_NE(text, list("nodes.json").text);
   const Imported imported = import_kubectl({{"nodes.json", text}, list("pods.json")});
-  EXPECT_THAT(imported.warnings, Not(HasSubstr("one node's loss takes several")));
+  EXPECT_THAT(imported.warnings, Not(HasSubstr("one node failure stops several")));
 }
 
 TEST(ImportKubectl, ReadsTheDiskFromTheStorageClass) {
@@ -239,26 +239,27 @@ TEST(ImportKubectl, AssumesTheChartsNumbersWhereNothingSaysThem) {
   const Imported imported =
       import_kubectl({list("nodes.json"), {"pods.json", replaced(list("pods.json").text, "ZEEBE_BROKER_CLUSTER_PART", "OTHER_")}});
   EXPECT_EQ(imported.scenario.clusters.at(0).partitions, 3);
-  EXPECT_THAT(imported.warnings, HasSubstr("says the number of partitions: taken for 3"));
+  EXPECT_THAT(imported.warnings, HasSubstr("do not set the number of partitions, so the scenario assumes 3"));
 }
 
 TEST(ImportKubectl, IsRefusedWithEveryErrorAtItsPlace) {
   const auto pods = [](const std::string& from, const std::string& to) {
     return import_kubectl({list("nodes.json"), {"pods.json", replaced(list("pods.json").text, from, to)}}).errors;
   };
-  EXPECT_EQ(import_kubectl({{"a.json", ""}}).errors, "a.json:0:0: the file is empty; write it by 'kubectl get nodes -o json'\n");
-  EXPECT_THAT(import_kubectl({{"a.json", "{\"items\": []}"}}).errors, HasSubstr("a.json:1:1: not what 'kubectl get ... -o json' prints"));
+  EXPECT_EQ(import_kubectl({{"a.json", ""}}).errors, "a.json:0:0: the file is empty; create it with 'kubectl get nodes -o json'\n");
+  EXPECT_THAT(import_kubectl({{"a.json", "{\"items\": []}"}}).errors,
+              HasSubstr("a.json:1:1: 'kind' is missing, so this is not the output of 'kubectl get ... -o json'"));
   EXPECT_THAT(import_kubectl({{"a.json", "{\"kind\": \"List\", \"items\": [}"}}).errors, HasSubstr("a.json:1:28"));
   EXPECT_THAT(import_kubectl({list("pods.json")}).errors, HasSubstr("no nodes"));
-  EXPECT_THAT(import_kubectl({list("nodes.json")}).errors, HasSubstr("none of 0 pods is a broker"));
-  EXPECT_THAT(import_kubectl({list("nodes.json"), list("nodes.json"), list("pods.json")}).errors, HasSubstr("is there twice"));
+  EXPECT_THAT(import_kubectl({list("nodes.json")}).errors, HasSubstr("none of 0 pods is a Zeebe broker"));
+  EXPECT_THAT(import_kubectl({list("nodes.json"), list("nodes.json"), list("pods.json")}).errors, HasSubstr("is listed twice"));
   EXPECT_THAT(pods("ip-10-0-4-1.ec2", "elsewhere"), HasSubstr("pods.json:"));
   EXPECT_THAT(pods("ip-10-0-4-1.ec2", "elsewhere"), HasSubstr("which is in no list of nodes"));
   EXPECT_THAT(pods("camunda-zeebe-1\"", "camunda-zeebe-7\""), HasSubstr("the pod camunda/camunda-zeebe-1 is missing"));
-  EXPECT_THAT(pods("camunda-zeebe-1\"", "camunda-zeebe\""), HasSubstr("is not called as a statefulset's are"));
+  EXPECT_THAT(pods("camunda-zeebe-1\"", "camunda-zeebe\""), HasSubstr("is not named like the pods of a StatefulSet"));
   EXPECT_THAT(pods("\"value\": \"3\"", "\"value\": \"three\""), HasSubstr("expected a whole number from 1 to 2000, not 'three'"));
   EXPECT_THAT(pods("960m", "fast"), HasSubstr("resources.limits.cpu: expected a quantity"));
-  EXPECT_THAT(pods("\"value\": \"3\"", "\"value\": \"4\""), HasSubstr("a cluster of 4 brokers, and 3 pods"));
+  EXPECT_THAT(pods("\"value\": \"3\"", "\"value\": \"4\""), HasSubstr("the cluster has 4 brokers, but the lists have 3 pods"));
 }
 
 // Compares the complete text of an import. `NINES_GOLDEN=1 tests_scenarios --gtest_filter='*AsAWholeReads*'` writes the expected text again.

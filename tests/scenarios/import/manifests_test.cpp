@@ -107,7 +107,7 @@ TEST(ImportManifests, KnowsTheLineThatEachValueComesFrom) {
 TEST(ImportManifests, EvaluatesSelectors) {
   const Imported missed = import_text(with(rendered, "matchLabels: {app.kubernetes.io/component: zeebe-broker}", "matchLabels: {app: zeebe}"));
   EXPECT_EQ(missed.scenario.clusters.at(0).spread, Spread::node);
-  EXPECT_THAT(missed.warnings, HasSubstr("no spread over zones"));
+  EXPECT_THAT(missed.warnings, HasSubstr("may all run in one zone"));
   const std::string budget =
       "---\nkind: PodDisruptionBudget\nmetadata: {name: flow-zeebe}\nspec: {minAvailable: 4, selector: {matchLabels: {app.kubernetes.io/component: ";
   EXPECT_THAT(import_text(rendered + budget + "zeebe-broker}}}\n").text, HasSubstr("maxUnavailable: 2"));
@@ -160,7 +160,7 @@ TEST(ImportManifests, ReadsSpotNodesAndThePodsOfEck) {
                                        "{nodeName: one, containers: [{image: own}]}}\n"}});
   EXPECT_THAT(imported.text, AllOf(HasSubstr("brokers-eu-west-1a: {purchase: spot}"), Not(HasSubstr("others-eu-west-1a: {purchase")),
                                    HasSubstr("secondaryStorage: {kind: elasticsearch, replicas: 1, nodePool: brokers-eu-west-1a}")));
-  EXPECT_THAT(imported.warnings, HasSubstr("Elasticsearch runs once"));
+  EXPECT_THAT(imported.warnings, HasSubstr("Elasticsearch has only one node"));
   EXPECT_THAT(import_text(with(rendered, "      volumes:", "      nodeSelector: {cloud.google.com/gke-spot: 'true'}\n      volumes:")).text,
               HasSubstr("{purchase: spot}"));
 }
@@ -183,7 +183,7 @@ TEST(ImportEksctl, GivesTheBrokersTheNodesThatTheirRulesAllow) {
   const std::string values = "orchestration:\n  nodeSelector: {use: engine}\n";
   const Imported engine = import_files({{"eks.yaml", eksctl}, {"values.yaml", values + "  tolerations: [{key: engine, operator: Exists}]\n"}});
   EXPECT_THAT(engine.text, AllOf(HasSubstr("nodePool: brokers-engine"), HasSubstr("brokers-engine: {purchase: spot}"), HasSubstr("nodePool: others-general")));
-  EXPECT_THAT(import_files({{"eks.yaml", eksctl}, {"values.yaml", values}}).warnings, HasSubstr("no node has the labels that the brokers select"));
+  EXPECT_THAT(import_files({{"eks.yaml", eksctl}, {"values.yaml", values}}).warnings, HasSubstr("no node matches the brokers' node selector"));
   EXPECT_THAT(import_files({{"eks.yaml", eksctl}}).errors, HasSubstr("describes only nodes"));
   EXPECT_THAT(import_files({{"all.yaml", rendered}, {"eks.yaml", with(eksctl, "8}", "many}")}}).errors,
               HasSubstr("eks.yaml:6:65: desiredCapacity: expected a whole"));

@@ -80,7 +80,7 @@ void expect_nothing_dropped(std::vector<SourceFile> files, std::size_t changed) 
     equal += is_equal ? 1 : 0;
     if (is_equal) continue;
     SCOPED_TRACE(files[changed].text);
-    EXPECT_THAT(imported.errors, Not(testing::AnyOf(HasSubstr("YAML"), HasSubstr("no known form"))));
+    EXPECT_THAT(imported.errors, Not(testing::AnyOf(HasSubstr("YAML"), HasSubstr("is not recognised"))));
     const auto count = [&](const std::string& text) { return std::distance(std::sregex_iterator(text.begin(), text.end(), places), {}); };
     EXPECT_GT(count(imported.errors + imported.warnings), imported.errors.empty() ? count(clean.warnings) : 0) << imported.warnings;
   }

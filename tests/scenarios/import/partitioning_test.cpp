@@ -46,14 +46,14 @@ TEST(Partitioning, TellsRegionsFromAvailabilityZonesByTheirNames) {
   EXPECT_THAT(shares_of(import_helm({three_zones("eastus", "eastus2", "westus2")})), ElementsAre("eastus 2", "eastus2 2", "westus2 1"));
   EXPECT_THAT(shares_of(import_helm({three_zones("'no'", "'1'", "'true'")})), ElementsAre("us-east-1/no 2", "us-east-1/1 2", "true 1"));
   const std::string own = three_zones("red", "green", "blue");
-  EXPECT_THAT(import_helm({own}).warnings, HasSubstr("the zone 'red' is taken for a region at an unknown distance"));
+  EXPECT_THAT(import_helm({own}).warnings, HasSubstr("the zone 'red' is treated as a region at an unknown distance"));
   EXPECT_THAT(shares_of(import_helm({own}, {.regions = {"eu-west-1"}})), ElementsAre("eu-west-1/red 2", "eu-west-1/green 2", "eu-west-1/blue 1"));
   EXPECT_THAT(import_helm({own}, {.regions = {"a", "b"}}).errors, HasSubstr("3 zones need as many regions"));
 }
 
 TEST(Partitioning, RefusesWhatTheChartRefuses) {
-  EXPECT_THAT(import_helm({three_zones("a", "b", "a")}).errors, HasSubstr("the zone 'a' is there twice"));
-  EXPECT_THAT(import_helm({three_zones("a", "b", "c", "  clusterSize: 6\n")}).errors, HasSubstr("is 6, but the zones have 7 together"));
+  EXPECT_THAT(import_helm({three_zones("a", "b", "a")}).errors, HasSubstr("the zone 'a' is listed twice"));
+  EXPECT_THAT(import_helm({three_zones("a", "b", "c", "  clusterSize: 6\n")}).errors, HasSubstr("is 6, but the zones add up to 7"));
   EXPECT_THAT(import_helm({three_zones("a", "b", "c"), "orchestration: {partitioning: {scheme: round-robin}}\n"}).errors,
               HasSubstr("without 'scheme: zone-aware'"));
   EXPECT_THAT(import_helm({"orchestration: {partitioning: {scheme: zone-aware}}\n"}).errors, HasSubstr("needs a list of zones"));

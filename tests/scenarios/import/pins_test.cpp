@@ -57,9 +57,10 @@ TEST(Pins, ClaimsThatTakeTheZonesInTurnAreASpreadOverZones) {
 TEST(Pins, ClaimsInAnotherOrderGiveTheLayoutThatTheyPin) {
   const Imported imported = import_helm({six, in_values(claims("abcacb", item))});
   EXPECT_EQ(chance_of(imported), 0);
-  EXPECT_THAT(imported.warnings, HasSubstr("stops 1 of 6 partitions, and it is not the only one; the volume claims do not take the zones in turn"));
+  EXPECT_THAT(imported.warnings, HasSubstr("stops 1 of 6 partitions, and it is not the only such zone. The reason is that the volume claims are not "
+                                           "spread round-robin over the zones"));
   EXPECT_THAT(import_helm({six, in_values(claims("aaaabc", item))}).warnings, HasSubstr("eu-west-1a stops 4 of 6 partitions"));
-  EXPECT_THAT(import_helm({six, in_values(claims("aaaaaa", item))}).warnings, HasSubstr("all brokers stand in the zone"));
+  EXPECT_THAT(import_helm({six, in_values(claims("aaaaaa", item))}).warnings, HasSubstr("all brokers run in the zone"));
 }
 
 TEST(Pins, EveryBrokerNeedsAClaimThatAllowsOneZone) {

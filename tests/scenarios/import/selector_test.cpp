@@ -71,7 +71,7 @@ TEST(Selector, OfAnAntiAffinityIsEvaluatedToo) {
   const Imported wrong = with(rule("zeebe-gateway")), both = with(rule("zeebe-gateway") + ", " + rule("zeebe-broker"));
   EXPECT_EQ(spread_of(wrong), Spread::node);
   EXPECT_THAT(wrong.warnings, HasSubstr("selects no broker"));
-  EXPECT_THAT(wrong.warnings, HasSubstr("nothing forbids two brokers on one node"));
+  EXPECT_THAT(wrong.warnings, HasSubstr("no rule keeps brokers on separate nodes"));
   EXPECT_EQ(spread_of(both), Spread::scheduler);
   EXPECT_THAT(both.warnings, Not(HasSubstr("selects no broker")));
 }

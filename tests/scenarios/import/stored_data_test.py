@@ -93,7 +93,7 @@ class PodVolumes(Changes):
                 with self.subTest(image=image, folder=folder):
                     text = self.imported(*pods(image, folder, **setting))
                     self.assertEqual(LOST in text, is_lost, text)
-                    self.assertEqual("is outside of the volume" in text, is_lost, text)
+                    self.assertEqual("is outside the data volume" in text, is_lost, text)
                     self.assertIn("size: 12Gi", text)
 
     def test_a_path_with_a_variable(self):
@@ -107,14 +107,14 @@ class PodVolumes(Changes):
         args = ["--data-dir=FOLDER", "--initial-cluster=a=http://a-0.kv:2380,b=http://b-0.kv:2380"]
         text = self.imported(*pods(ETCD, "/store", args, name="a", replicas=1), *pods(ETCD, "/tmp", args, name="b", replicas=1))
         self.assertIn(LOST, text)
-        self.assertIn("b has its data on no persistent volume", text)
+        self.assertIn("b does not keep its data on a persistent volume", text)
 
     def test_a_static_pod(self):
         for folder, is_lost in (("/var/lib/etcd", False), ("/var/lib/restored", True)):
             pod = static_pod("n1", [1])
             pod["spec"]["containers"][0]["command"].append("--data-dir=" + folder)
             text = self.imported(pod)
-            self.assertEqual((LOST in text, "is outside of the volume" in text), (is_lost, is_lost), text)
+            self.assertEqual((LOST in text, "is outside the data volume" in text), (is_lost, is_lost), text)
 
     def test_moving_the_folder_off_the_claim_is_not_safe(self):
         kept, lost = (pods("nats:2.14.1", folder, **self.NATS) for folder in ("/store", "/run/bus"))
@@ -208,7 +208,7 @@ class Operators(Changes):
     def test_wrong_resources(self):
         self.assertRegex(self.imported(etcd_cluster("operator.etcd.io", replicas=3), code=3), r"all.yaml:\d+:\d+: error: .* needs spec.size")
         self.assertIn("whole number", self.imported(etcd_cluster("operator.etcd.io", size="many"), code=3))
-        self.assertIn("one cluster of each resource", self.imported(*(etcd_cluster("operator.etcd.io", name, size=1) for name in "ab")))
+        self.assertIn("a separate cluster for each resource", self.imported(*(etcd_cluster("operator.etcd.io", name, size=1) for name in "ab")))
 
     def test_the_policy_sees_downgrades(self):
         def etcd(version):

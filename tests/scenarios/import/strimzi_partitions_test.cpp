@@ -110,7 +110,8 @@ TEST(StrimziPartitions, HaveAllVolumesOfABrokerAndWarnOfControllersWithoutOne) {
       with_partitions(kafka("") + resource("KafkaNodePool", "data", "replicas: 3, roles: [broker], storage: {type: jbod, volumes: " + volumes + '}') +
                       resource("KafkaNodePool", "votes", "replicas: 3, roles: [controller], storage: {type: ephemeral}"));
   EXPECT_THAT(imported.text, HasSubstr("size: 250Gi"));
-  EXPECT_THAT(imported.warnings, AllOf(HasSubstr("2 volumes of a broker become one disk"), HasSubstr("the controllers have no persistent volume")));
+  EXPECT_THAT(imported.warnings,
+              AllOf(HasSubstr("2 volumes of a broker are modelled as one disk"), HasSubstr("the controllers have no persistent volume")));
 }
 
 TEST(StrimziPartitions, NeedBothRolesAndKafka) {
