@@ -109,7 +109,7 @@ void lay_on_basis(Node& root, Node own, const std::string& file, const Catalogs*
       apply_changes(root, {{key, *value, value->place}}, catalogs, context);
   if (const Node* load = own.find("load"); load != nullptr && load->kind == Node::Kind::map)
     merge_own_keys(root, map_of("cluster", map_of("load", *load)));
-  if (const Node* several = own.find("clusters")) context.error(several->place, "'from' describes one cluster: change it below 'cluster'");
+  if (const Node* several = own.find("clusters")) context.error(several->place, "'from' describes one cluster, so change it under 'cluster'");
   drop_assumed_history(root, own);
   std::erase_if(own.entries, [](const Node::Entry& entry) { return is_from_key(entry.key) || entry.key == "clusters"; });
   merge_own_keys(root, own);
@@ -213,7 +213,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
   std::erase_if(scenario->warnings, [&](const Error& warning) { return line_without_place(*basis, warning.place) != nullptr; });
   scenario->warnings.insert(scenario->warnings.begin(), basis->warnings.begin(), basis->warnings.end());
   if (const Wording assumed = assumptions_said(root, *basis); !assumed.text.empty())
-    scenario->warnings.insert(scenario->warnings.begin(), worded_error(Place{file, 0, 0}, assumed));
+    scenario->warnings.insert(scenario->warnings.begin(), worded_error(Place{file, 0, 0}, "some inputs are " + assumed));
   return scenario;
 }
 
@@ -239,7 +239,7 @@ Wording assumptions_said(const Node& root, const Basis& basis) {
   std::vector<std::string> all;
   collect_assumed(root, "", basis, all);
   if (all.empty()) return {};
-  return fmt::format("assumed, because the files do not say it: {}", fmt::join(all, ", ")) +
+  return fmt::format("assumed, because the files do not specify them: {}", fmt::join(all, ", ")) +
          as_hint(". Give your own with --set, or next to 'from:' in a scenario");
 }
 

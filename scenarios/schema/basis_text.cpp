@@ -80,7 +80,7 @@ std::string stored_text(const Basis& basis) {
 }
 
 Result<SharedBasis> read_stored_basis(std::string_view text) {
-  const auto damaged = [] { return fail(Place{}, "the imported deployment in this result is damaged: write the result again"); };
+  const auto damaged = [] { return fail(Place{}, "the imported deployment in this result is damaged. Write the result again"); };
   try {
     Basis basis = basis_in(BasisJson::parse(text));
     if (basis.files.empty() || (!basis.digests.empty() && basis.digests.size() != basis.files.size())) return damaged();

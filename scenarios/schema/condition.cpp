@@ -83,7 +83,7 @@ class Condition::Parser {
     return left;
   }
   std::size_t negation(int depth) {
-    if (depth > deepest_condition) throw Wrong{at_, "nested more than 50 levels deep; no condition needs that"};
+    if (depth > deepest_condition) throw Wrong{at_, "the condition is nested more than 50 levels deep"};
     const std::size_t at = mark();
     if (!take_word("not")) return comparison(depth);
     const std::size_t operand = negation(depth + 1);
@@ -99,7 +99,7 @@ class Condition::Parser {
         const std::size_t whole = join(operation, at, left, sum(depth));
         skip_blanks();
         for (const auto& [more, ignored] : symbols)
-          if (text_.substr(at_, more.size()) == more) throw Wrong{at_, "one comparison after another; join them with 'and'"};
+          if (text_.substr(at_, more.size()) == more) throw Wrong{at_, "comparisons cannot be chained; join them with 'and'"};
         return whole;
       }
     if (take("=")) throw Wrong{at, "expected '=='"};
@@ -130,7 +130,7 @@ class Condition::Parser {
     }
   }
   std::size_t operand(int depth) {
-    if (depth > deepest_condition) throw Wrong{at_, "nested more than 50 levels deep; no condition needs that"};
+    if (depth > deepest_condition) throw Wrong{at_, "the condition is nested more than 50 levels deep"};
     const std::size_t at = mark();
     if (take("(")) {
       const std::size_t inner = either(depth + 1);
@@ -151,7 +151,7 @@ class Condition::Parser {
 
   std::size_t quoted(std::size_t at) {
     const std::size_t end = text_.find(text_[at], at + 1);
-    if (end == std::string_view::npos) throw Wrong{at, "a quotation mark without its partner"};
+    if (end == std::string_view::npos) throw Wrong{at, "this quotation mark is never closed"};
     at_ = end + 1;
     return add({.operation = Op::value, .at = at, .quantity = {}, .text = std::string(text_.substr(at + 1, end - at - 1)), .is_text = true});
   }
@@ -185,7 +185,7 @@ class Condition::Parser {
       if (last < text_.size() && (is_letter(text_[last]) || is_digit(text_[last]) || text_[last] == '.')) break;
       return add({.operation = Op::value, .at = at, .quantity = *value, .text = {}});
     }
-    throw Wrong{at, "'" + std::string(text_.substr(at, std::max(word, end) - at)) + "' is no number with a known unit"};
+    throw Wrong{at, "'" + std::string(text_.substr(at, std::max(word, end) - at)) + "' is not a number with a known unit"};
   }
 
   // The paths that a name can refer to: the path with exactly this name, or else the shortest paths that end with it.
@@ -258,7 +258,7 @@ class Condition::Evaluation {
         names.push_back(one.path.substr(dot + 1));
     }
     const std::string near = nearest(word.text, names);
-    throw Wrong{word.at, "no value is called '" + word.text.substr(0, 80) + "'" +
+    throw Wrong{word.at, "there is no value named '" + word.text.substr(0, 80) + "'" +
                              (near.empty() ? "; 'nines validate --explain' prints all names, and a text needs quotes" : "; did you mean '" + near + "'?")};
   }
 
@@ -292,7 +292,7 @@ class Condition::Evaluation {
         unknown(term(one));
     Value out{.kind = Kind::truth, .quantity = {}, .text = {}};
     if (left.kind == Kind::text && right.kind == Kind::text) {
-      if (of.operation != Op::equal && of.operation != Op::unequal) throw Wrong{of.at, "texts are equal or not; neither is more than the other"};
+      if (of.operation != Op::equal && of.operation != Op::unequal) throw Wrong{of.at, "texts can only be compared with == and !="};
       out.truth = (left.text == right.text) == (of.operation == Op::equal);
       return out;
     }
@@ -324,7 +324,7 @@ class Condition::Evaluation {
     Measure& unit = out.quantity.measure;
     const Measure& other = right.quantity.measure;
     if (unit.money != 0 && other.money != 0 && unit.currency != other.currency)
-      throw Wrong{of.at, unit.currency + " and " + other.currency + " cannot be in one calculation"};
+      throw Wrong{of.at, unit.currency + " and " + other.currency + " cannot be mixed in one calculation"};
     unit.seconds += sign * other.seconds;
     unit.bytes += sign * other.bytes;
     unit.currency = unit.money != 0 ? unit.currency : other.currency;

@@ -46,7 +46,7 @@ void reject_members(const Cluster& cluster, const Product& product, std::vector<
   if (cluster.witnesses > 0 && !product.members.has_witnesses)
     all.push_back({"witness",
                    {"witness"},
-                   fmt::format("{} has no witness: any {} that votes can become the leader, so it needs a machine like the others", words.name, words.broker)});
+                   fmt::format("{} has no witness: any voting {} can become the leader, so it needs a machine like the others", words.name, words.broker)});
 }
 
 // Whether a script adds members to the cluster, which must be among its brokers from the start.

@@ -42,11 +42,12 @@ void warn_of_wasted_zones(const Scenario& scenario, Context& context) {
     std::string remedy;
     for (const BetterLayout& layout : better_layouts(scenario, c))
       remedy += (remedy.empty() ? "" : " or ") + remedy_said(layout, product_of(cluster));
-    context.warning(scenario.place_of(cluster.path + (cluster.spread == Spread::zone ? ".brokers" : ".spread")),
-                    std::to_string(stopped) + " of " + std::to_string(cluster.partitions) +
-                        product_of(cluster).words.say(
-                            " {partition}s stop with a single zone that holds too many of their replicas, although the cluster has enough zones") +
-                        as_hint(remedy.empty() ? "" : "; write " + remedy + " ('nines explain' says what that saves)"));
+    context.warning(
+        scenario.place_of(cluster.path + (cluster.spread == Spread::zone ? ".brokers" : ".spread")),
+        std::to_string(stopped) + " of " + std::to_string(cluster.partitions) +
+            product_of(cluster).words.say(
+                " {partition}s stop if a single zone fails, because it holds too many of their replicas, although the cluster has enough zones") +
+            as_hint(remedy.empty() ? "" : "; write " + remedy + " ('nines explain' says what that saves)"));
   }
 }
 
@@ -76,10 +77,10 @@ std::string other_kind_said(const std::string& kind) {
 void check_clusters(const Node& root, Context& context) {
   const Node* one = root.find("cluster");
   const Node* several = root.find("clusters");
-  if (one == nullptr && several == nullptr) context.error(root.place, "'cluster' is missing: what is to be simulated");
-  if (one != nullptr && several != nullptr) context.error(several->place, "either cluster or clusters");
+  if (one == nullptr && several == nullptr) context.error(root.place, "'cluster' is missing. It describes what to simulate");
+  if (one != nullptr && several != nullptr) context.error(several->place, "give either 'cluster' or 'clusters', not both");
   if (several != nullptr && several->kind == Node::Kind::map && several->entries.empty())
-    context.error(several->place, "no cluster; at least one is simulated");
+    context.error(several->place, "'clusters' is empty, but a scenario needs at least one cluster");
 }
 
 // Sorts explanations by section, because some values are resolved later than the rest of their section. The order within a section stays the same.
@@ -134,8 +135,9 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
                                    [&](const world::MemberStep& step) { return step.to > scenario.clusters[step.cluster].brokers; });
     scenario = with_room_for(scenario.member_steps, scenario);
     const auto first = std::find_if(document.script.begin(), document.script.end(), [](const ScriptDocument& entry) { return entry.brokers.ok; });
-    context.warning(first->step.place, grows ? "the bill counts the brokers that this script adds, and the throughput is that of the first placement"
-                                             : "the bill and the throughput are those of the cluster before this script scales it");
+    context.warning(first->step.place,
+                    grows ? "the bill includes the brokers that this script adds, but the throughput is that of the initial placement"
+                          : "the bill and the throughput are those of the cluster before this script scales it");
   }
   resolve_script(document.script, catalogs, scenario.script, scenario, context);
   resolve_incidents(document.incidents, catalogs, scenario, context);
@@ -146,7 +148,7 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
 Scenario read_tree(const Node& root, const std::string& file, const Catalogs& catalogs, Context& context) {
   if (const Node* from = root.find("from")) {  // scenario_tree() removes it if the files were imported.
     context.error(from->place,
-                  "'from' cannot be used here: only a scenario's own file may add it, a sweep cannot vary it, and a program needs api::open()");
+                  "'from' cannot be used here. It must be in the scenario file itself, and a sweep cannot vary it. In C++, use api::open()");
     return {};
   }
   // The file may be one of a deployment, with secrets. Errors about its single keys would quote them.

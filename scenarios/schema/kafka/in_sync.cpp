@@ -56,15 +56,16 @@ void resolve_controller_pool(const ControllersDocument& written, const Scenario&
   if (pool == pools.end()) {
     std::vector<std::string> names(pools.size());
     std::ranges::transform(pools, names.begin(), &NodePool::name);
-    context.error(written.node_pool.place, "no node pool is called '" + *written.node_pool + "'" +
+    context.error(written.node_pool.place, "there is no node pool named '" + *written.node_pool + "'" +
                                                did_you_mean(*written.node_pool, names, context));
     return;
   }
   cluster.controller_pool = pool->name;
   if (pool->nodes > 0 && cluster.controllers > pool->nodes)
-    context.warning(written.node_pool.place,
-                    fmt::format("{} controllers share {} nodes; one node's loss takes several",
-                                cluster.controllers, pool->nodes));
+    context.warning(
+        written.node_pool.place,
+        fmt::format("{} controllers share {} nodes, so one node failure can stop several controllers",
+                    cluster.controllers, pool->nodes));
 }
 
 void resolve_controllers(const ControllersDocument& written, const Scenario& scenario, Cluster& cluster,
@@ -107,9 +108,10 @@ Topic resolved_topic(const TopicDocument& written, const Cluster& cluster, Conte
   topic.min_replicas = std::min(topic.min_replicas, topic.replication);
   if (written.name.ok && !is_topic_name(topic.name)) context.error(written.name.place, topic_name_expected);
   if (written.replication.ok && topic.replication > cluster.brokers)
-    context.error(written.replication.place,
-                  fmt::format("a replication of {} needs as many brokers; there are {}", topic.replication,
-                              cluster.brokers));
+    context.error(
+        written.replication.place,
+        fmt::format("a replication factor of {} needs at least as many brokers, but the cluster has {}",
+                    topic.replication, cluster.brokers));
   return topic;
 }
 
@@ -123,7 +125,7 @@ void resolve_topics(const ClusterDocument& written, Cluster& cluster, Context& c
   for (const TopicDocument& one : *written.topics) {
     const Topic& topic = cluster.topics.emplace_back(resolved_topic(one, cluster, context));
     if (one.name.ok && !names.insert(topic.name).second)
-      context.error(one.name.place, "this topic is there twice");
+      context.error(one.name.place, "this topic is listed twice");
     if (!topic.holds_offsets()) partitions += topic.partitions;
   }
   if (partitions <= cluster.partitions) return;
@@ -131,7 +133,7 @@ void resolve_topics(const ClusterDocument& written, Cluster& cluster, Context& c
     context.error(written.topics.place, "the topics have more than 20,000 partitions; give fewer");
   else if (written.partitions.given)
     context.warning(written.partitions.place,
-                    fmt::format("the topics have {} partitions, and that number counts", partitions));
+                    fmt::format("the topics have {} partitions, so that number is used instead", partitions));
   cluster.partitions = std::min(partitions, most_of_topics);
   std::erase_if(context.explanations,
                 [&](const Explanation& one) { return one.path == cluster.path + ".partitions"; });
@@ -150,7 +152,7 @@ void resolve_in_sync_rules(const ClusterDocument& written, Cluster& cluster, Con
   const auto& given = written.in_sync->min_replicas;
   if (const int least = product.in_sync.value().rules.min_replicas;
       given.given && least > cluster.replication && product.in_sync.value().caps_minimum)
-    context.warning(given.place, fmt::format("a minimum of {} counts as {}, the number of replicas", least,
+    context.warning(given.place, fmt::format("a minimum of {} is capped at {}, the number of replicas", least,
                                              cluster.replication));
   cluster.product = std::make_shared<const Product>(std::move(product));
 }
@@ -166,7 +168,7 @@ void resolve_in_sync(const ClusterDocument& written, const Scenario& scenario, C
     std::erase_if(context.explanations,
                   [&](const Explanation& one) { return one.path == cluster.path + ".state"; });
     context.explain_default(cluster.path + ".state", "1MiB",
-                            "assumption: a partition has no state but its log");
+                            "assumption: a partition has no state other than its log");
   }
   if (cluster.load.kind == Load::Kind::none) return;
   cluster.load.consumer_groups = written.load->consumer_groups.given ? *written.load->consumer_groups : 1;
@@ -189,7 +191,7 @@ void fit_replications_to_in_sync(Scenario& scenario, Context& context) {
   std::erase_if(context.explanations,
                 [](const Explanation& one) { return one.path == "simulation.replications"; });
   context.explain_default("simulation.replications", std::to_string(simulation.replications),
-                          "fewer for many partitions of Kafka, to limit the time");
+                          "reduced for a Kafka with many partitions, to limit the run time");
 }
 
 void check_operations_of_in_sync(const Scenario& scenario, Context& context) {

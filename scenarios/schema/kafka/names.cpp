@@ -157,8 +157,9 @@ std::optional<Node> value_of_kafka_name(std::string_view name, Node value, Conte
     return std::nullopt;
   }
   if (value.text == "-1" && setting.key == "footprint.retention") {
-    context.error(value.place,
-                  "a log without a limit has no size; give the time for which you plan, such as 365days");
+    context.error(
+        value.place,
+        "an unlimited log has no known size, so give the retention that you plan for, such as 365days");
     return std::nullopt;
   }
   // No limit is -1 in Kafka, and 0 in a scenario.

@@ -23,7 +23,7 @@ void check_sum(double sum, bool has_rest, const Place& place, const Cluster& clu
   if (has_rest && sum > load * (1 + rounding_of_throughputs))
     context.error(place, both + "; raise the load, which includes them and the other topics");
   else if (!has_rest && std::abs(sum - load) > load * rounding_of_throughputs)
-    context.warning(place, both + "; the load counts, and the topics keep their proportions");
+    context.warning(place, both + ". The cluster's load is used, and the topics keep their proportions");
 }
 
 }  // namespace
@@ -36,7 +36,7 @@ void resolve_topic_loads(const ClusterDocument& written, Cluster& cluster, Conte
     const Written<double>& throughput = (*written.topics)[t].throughput;
     if (!throughput.ok) continue;
     if (cluster.topics[t].holds_offsets()) {
-      context.warning(throughput.place, "the load of the topic of offsets is not modelled");
+      context.warning(throughput.place, "the load of the offsets topic is not modelled");
       continue;
     }
     cluster.topics[t].load_share = *throughput;

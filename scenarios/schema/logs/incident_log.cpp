@@ -66,7 +66,7 @@ Result<IncidentLog> read_any_log(const std::string& text, const std::string& fil
   if (!table) return fail(std::move(table.error()));
   auto log = log_of_table(*std::move(table), LogForm::incident_list, columns, style, stated);
   if (log && has_next_page(roots->back()))
-    log->warnings.push_back({Place{file, 0, 0}, "the answer says that more pages follow, so incidents are missing. Append all pages to this file"});
+    log->warnings.push_back({Place{file, 0, 0}, "the response says that more pages follow, so incidents are missing. Append all pages to this file"});
   return log;
 }
 
@@ -148,8 +148,8 @@ Result<IncidentLog> read_log(std::string_view saved, const std::string& file, co
   auto log = read_any_log(log_text(saved), file, columns, style, stated);
   if (log) unify_spellings(*log);
   if (const std::optional<int> line = log ? separate_outages_of_a_day(log->records) : std::nullopt)
-    log->warnings.push_back(
-        {Place{file, *line, 1}, "the log has days without times, so outages of one day count separately. If they overlapped, add their times"});
+    log->warnings.push_back({Place{file, *line, 1},
+                             "the log has dates without times of day, so outages of one day count separately. If they overlapped, add their times"});
   if (log && log->form != LogForm::range_query && columns.gaps)
     log->warnings.push_back({Place{file, 0, 0}, fmt::format("{} changes nothing, because only a range query of Prometheus has missing samples",
                                                             proposed(style, "--gaps", "gaps", Enum<MissingSamples>::word(*columns.gaps)))});

@@ -79,7 +79,7 @@ class Columns {
     const std::string hint = style_ == SettingStyle::option && what != nullptr ? std::string(". Use '--column ") + what + "=NAME'" : "";
     std::vector<std::string> known;
     std::copy_if(table_.names.begin(), table_.names.end(), std::back_inserter(known), [](const std::string& each) { return !each.empty(); });
-    errors_.push_back({Place{table_.file, table_.line, 1}, "no column is called '" + name.substr(0, 80) + "'" + names_suggested(name, known, quoting_) + hint});
+    errors_.push_back({Place{table_.file, table_.line, 1}, "there is no column named '" + name.substr(0, 80) + "'" + names_suggested(name, known, quoting_) + hint});
     return found;
   }
   std::vector<std::size_t> find(const std::vector<std::string>& names, const char* what) {
@@ -290,7 +290,7 @@ class Times {
     }
     for (std::size_t i = 0; i < out.size(); ++i)
       if (!read_time(times[i].text, columns_.time_format, *out[i]))
-        wrong(times[i].line, cell_said(times[i].column, times[i].text) + "; expected a time as '" + columns_.time_format + "' says");
+        wrong(times[i].line, cell_said(times[i].column, times[i].text) + "; expected a time in the format '" + columns_.time_format + "'");
   }
 
   const CsvTable& table_;
@@ -396,7 +396,7 @@ Result<std::vector<IncidentRecord>> incidents_of(const CsvTable& table, const In
     record.line = row.line;
     if (has_times && record.end < record.start) wrong(row.line, "it ends before it starts");
     for (const std::size_t column : element) {
-      if (row.fields[column].empty()) wrong(row.line, "'" + table.names[column] + "' is empty, and with it what was hit");
+      if (row.fields[column].empty()) wrong(row.line, "'" + table.names[column] + "' is empty, so the affected element is unknown");
       record.element += (record.element.empty() ? "" : "/") + row.fields[column];
     }
     if (cause.size() == 1) record.cause = row.fields[cause[0]];

@@ -86,7 +86,7 @@ Errors leave_out_uptime(CsvTable& table, std::size_t state) {
   const std::size_t rows = std::erase_if(table.records, [&](const CsvRecord& row) {
     return is_up(row) || cell_says(row.fields[state], {"paused", "started", "unknown", "unmonitored"});
   });
-  return row_warning(table, line, fmt::format("left out: {} whose '{}' is no outage, such as '{}'", analysis::counted(rows, "rows"), column, value));
+  return row_warning(table, line, fmt::format("left out {} whose '{}' does not mean an outage, such as '{}'", analysis::counted(rows, "rows"), column, value));
 }
 
 void use_scheduled_starts(CsvTable& table, std::size_t start) {

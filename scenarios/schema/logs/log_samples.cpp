@@ -57,7 +57,7 @@ const JsonValue* series_list(const JsonValue& root) {
 Result<UpSeries> read_up_series(const JsonValue& written, const std::string& file, CellQuoting quoting) {
   const JsonValue* values = written.find("values");
   if (values == nullptr)
-    return fail(Place{file, written.line, 1}, "this series has no 'values'; save the answer of /api/v1/query_range, not of /api/v1/query");
+    return fail(Place{file, written.line, 1}, "this series has no 'values'; save the response of /api/v1/query_range, not of /api/v1/query");
   UpSeries series;
   if (const JsonValue* metric = written.find("metric"))
     for (const JsonValue& label : metric->members) series.labels[label.key] = label.text;
@@ -81,7 +81,7 @@ Result<std::vector<UpSeries>> read_all_series(const std::vector<JsonValue>& root
     const JsonValue* list = series_list(root);
     if (const JsonValue* error = root.find("error"); list == nullptr && error != nullptr)
       return fail(Place{file, error->line, 1}, fmt::format("Prometheus answered with an error: {}", without_url(error->text.substr(0, 200), quoting)));
-    if (list == nullptr) return fail(Place{file, root.line, 1}, "expected another answer of Prometheus, with 'data.result'");
+    if (list == nullptr) return fail(Place{file, root.line, 1}, "expected a Prometheus response with 'data.result'");
     for (const JsonValue& written : list->members) {
       auto series = read_up_series(written, file, quoting);
       if (!series) return fail(std::move(series.error()));
@@ -147,7 +147,7 @@ class UpReader {
     const std::vector<std::string> known = label_names();
     for (const std::string& name : used)
       if (!std::binary_search(known.begin(), known.end(), name))
-        return fail(place, fmt::format("no label is called '{}'{}", shortened(name), names_suggested(name, known, columns_.quoting)));
+        return fail(place, fmt::format("there is no label named '{}'{}", shortened(name), names_suggested(name, known, columns_.quoting)));
     std::erase_if(series_, [&](const UpSeries& series) {
       return std::any_of(allowed.begin(), allowed.end(), [&](const auto& rule) { return !rule.second.contains(series.label(rule.first)); });
     });
@@ -245,7 +245,7 @@ class UpReader {
 
   void state_coverage() {
     if (!has_up_) {
-      warn("all samples are 0, as in the query 'up == 0'. So the file does not say how many elements were observed, or for how long");
+      warn("all samples are 0, as in the query 'up == 0', so the file does not say how many elements were observed, or for how long");
       return;
     }
     const double all_s = static_cast<double>(log_.elements.size()) * seconds(last_ - first_);
@@ -264,7 +264,7 @@ class UpReader {
     if (absent_s_ > 0)
       warn(
           fmt::format("some series begin late or end early, and {} in all count as not observed. If an element changed its address, name elements by "
-                      "a label that stays, with {}",
+                      "a stable label, with {}",
                       said(absent_s_), proposed_element(style_, "LABEL")));
   }
 

@@ -126,11 +126,12 @@ class LogTimeReader {
     const LogTime& first = times_.front();
     if (!dates_ && all_days)
       return error(first, shown_time(first) + ": is this the day " + day_text(*time_of_day_number(numbers.front())) +
-                              ", as spreadsheets number days, or a second?" + use("day-numbers", "seconds"));
+                              ", as spreadsheets number days, or a number of seconds?" + use("day-numbers", "seconds"));
     if (!dates_ && all_years)
-      return error(first, shown_time(first) + ": a year is no time of an outage. If this is a second, use '" + key_ + "seconds'");
+      return error(first,
+                   shown_time(first) + ": a year alone is not the time of an outage. If this is a number of seconds, use '" + key_ + "seconds'");
     if (!dates_ && all_compact)
-      return error(first, shown_time(first) + ": is this the day " + day_text(*compact_date(numbers.front())) + ", or a second?" +
+      return error(first, shown_time(first) + ": is this the day " + day_text(*compact_date(numbers.front())) + ", or a number of seconds?" +
                               use("year-first", "seconds"));
     for (std::size_t i = 0; i < times_.size(); ++i) {
       const std::optional<Duration> time = dates_ == Dates::day_numbers  ? time_of_day_number(numbers[i])
@@ -222,7 +223,7 @@ class LogTimeReader {
     for (const Order& order : orders) {
       if (order.dates != dates_) continue;
       const LogTime& wrong = times_[first_against(order)];
-      return error(wrong, shown_time(wrong) + ", which is no date with its " +
+      return error(wrong, shown_time(wrong) + ", which is not a valid date with the " +
                               (dates_ == Dates::day_first     ? "day"
                                : dates_ == Dates::month_first ? "month"
                                                               : "year") +

@@ -70,8 +70,8 @@ void warn_of_mixed_lifetimes(const Document& document, const Scenario& scenario,
     if (std::ranges::count(pools, *written.name, &NodePool::name) == 0)
       context.warning(lifetime.place, "this lifetime has no effect, because the pool has no brokers");
     else if (other != pools.end())
-      context.warning(lifetime.place,
-                      "the pool '" + (*other)->name + "' has another lifetime; the figures assume the shorter one for all brokers and controllers");
+      context.warning(lifetime.place, "the pool '" + (*other)->name +
+                                          "' has a different lifetime. The figures assume the shorter one for all brokers and controllers");
   }
 }
 

@@ -72,7 +72,7 @@ void add_evictions(const Document& document, Scenario& scenario, Context& contex
   for (const PoolDocument& pool : *document.topology.pools)
     if (pool.faults.empty() && std::find(spot.begin(), spot.end(), *pool.name) != spot.end())
       context.warning(place_of_purchase(document.costs, *pool.name),
-                      fmt::format("the spot machines of '{}' are never evicted: catalogs.faults is none", *pool.name) +
+                      fmt::format("the spot machines of '{}' are never evicted, because catalogs.faults is none", *pool.name) +
                           as_hint("; 'faults: {eviction: {}}' adds evictions"));
 }
 

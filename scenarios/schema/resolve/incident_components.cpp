@@ -47,7 +47,7 @@ class ComponentFaults {
     else if (cuts && on.size() == 2 && is_gateway(on.front()) != is_gateway(on.back()))
       add_link_cut(fault, is_gateway(on.front()) ? 0 : 1);
     else if (on.size() > 1)
-      context_.error(fault.on.place, "a fault hits one component or process; write a further fault for each other one");
+      context_.error(fault.on.place, "a fault hits one component or process; write a separate fault for each");
     else
       add_stop(fault, on.front(), cuts ? failure::Effect::cut : pauses ? failure::Effect::pause : failure::Effect::stop);
     return true;

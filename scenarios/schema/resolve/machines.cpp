@@ -81,7 +81,7 @@ void resolve_machine(const PoolDocument& written, const Catalogs& catalogs, cons
   if (written.price.ok) pool.month = *written.price;
   pool.has_own_size = written.cores.ok || written.memory.ok || written.price.ok;
   if (type != nullptr && !written.price.ok && (pool.machine.cores != type->cores || pool.machine.memory_bytes != type->memory_bytes))
-    context.warning(written.type.place, "a bill uses the price of an unchanged " + pool.type + as_hint("; give the pool a 'price'"));
+    context.warning(written.type.place, "the cost estimate uses the price of a standard " + pool.type + as_hint("; give the pool a 'price'"));
 }
 
 }  // namespace nines::scenarios

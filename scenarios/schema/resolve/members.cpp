@@ -29,7 +29,7 @@ void resolve_learners(const ClusterDocument& written, Cluster& cluster, Context&
     context.error(written.learners.place, fmt::format("a partition has at most {} voters and learners together, not {}", most_members, members));
   else if (members > cluster.brokers && *written.learners > 0)
     context.error(written.learners.place,
-                  fmt::format("'brokers' counts the learners too: with {} that vote, write 'brokers: {}' and give the node pool as "
+                  fmt::format("'brokers' includes the learners. With {} voters, write 'brokers: {}' and give the node pool as "
                               "many nodes",
                               cluster.replication, members));
   else
@@ -42,13 +42,13 @@ void resolve_witnesses(const ClusterDocument& written, Cluster& cluster, Context
     cluster.witnesses = *written.witnesses;
   else
     context.error(written.witnesses.place,
-                  fmt::format("witnesses count among the voters, and must be a minority of them: write 'replication: {}' or more", 2 * *written.witnesses + 1));
+                  fmt::format("witnesses count as voters, and must be a minority of them. Write 'replication: {}' or more", 2 * *written.witnesses + 1));
 }
 
 void resolve_healing(const SelfHealingDocument& written, const Place& place, const std::string& product, MemberRules& rules, Context& context) {
   rules.is_healing_on = !written.off.given;
   if (rules.is_healing_on && rules.healing == SelfHealing::none)
-    context.warning(place, "'selfHealing' has no effect: " + product + " neither removes a broker that stays away nor makes its replicas again");
+    context.warning(place, "'selfHealing' has no effect: " + product + " neither removes a broker that stays down nor recreates its replicas");
   if (written.after.ok) rules.heals_after = *written.after;
   if (written.least_voters.ok) rules.least_voters = *written.least_voters;
   if (written.least_voters.given && rules.healing == SelfHealing::copies)
@@ -95,7 +95,7 @@ std::string obstacle_to_scaling(const Cluster& cluster, int brokers, int earlier
   if (cluster.profile.membership == raft::Membership::fixed) return "the members are fixed; set raft.membership to single or joint";
   if (cluster.placement != Placement::round_robin) return "scaling needs a placement that follows from the number of brokers, such as round-robin";
   if (cluster.learners + cluster.witnesses > 0) return "a cluster with learners or a witness cannot be scaled";
-  if (brokers < cluster.replication) return fmt::format("a replication of {} needs as many brokers", cluster.replication);
+  if (brokers < cluster.replication) return fmt::format("a replication factor of {} needs as many brokers", cluster.replication);
   const int placements = earlier + (product.members.healing == SelfHealing::copies && product.members.is_healing_on ? 3 : 2);
   if (std::max(brokers, cluster.brokers) > most_members && placements * cluster.replication > most_members)
     return fmt::format("the replicas of a partition may visit at most {} brokers; scale in fewer steps", most_members);
@@ -116,7 +116,7 @@ class StepReader {
     const std::string prefix = scenario_.clusters.size() == 1 ? "broker-" : cluster.name + '/';
     if (!step) {
       context_.error(written.on.place,
-                     fmt::format("expected one broker, '{0}0' to '{0}{1}'; 'brokers' counts those that join later too", prefix, cluster.brokers - 1));
+                     fmt::format("expected one broker, '{0}0' to '{0}{1}'; 'brokers' includes those that join later", prefix, cluster.brokers - 1));
     } else if (const std::string obstacle = obstacle_to(*written.step, cluster); !obstacle.empty()) {
       context_.error(written.step.place, obstacle);
     } else {
@@ -136,7 +136,7 @@ class StepReader {
     }
     const auto c = static_cast<std::uint16_t>(cluster - scenario_.clusters.begin());
     if (*written.brokers == sizes_[c] && stopped_[c].empty())
-      return context_.warning(written.brokers.place, "the cluster has so many brokers already");
+      return context_.warning(written.brokers.place, "the cluster already has this number of brokers");
     restart_brokers(written, c);
     if (written.moves_partitions.ok && !*written.moves_partitions) return stop_brokers(written, c);
     if (*written.brokers == sizes_[c]) return;
@@ -191,7 +191,7 @@ void resolve_members(const ClusterDocument& written, Cluster& cluster, Context& 
   if (written.promotion.ok) {
     if (*written.promotion == Promotion::by_zones && product.members.promotion != Promotion::by_zones)
       context.warning(written.promotion.place,
-                      product.words.name + " has no redundancy zones; the figures assume a program of your own that promotes at once");
+                      product.words.name + " has no redundancy zones, so the figures assume that your own automation promotes a learner at once");
     else if (cluster.learners == 0)
       context.warning(written.promotion.place, "'promotion' has no effect without 'learners'");
     product.members.promotion = *written.promotion;

@@ -141,7 +141,7 @@ void review_operations(const WrittenKey& written, const Operations& operations, 
                             operations.backup || operations.standby || operations.last_replica ||
                             holds_for_any(scenario.faults, [](const failure::Mode& mode) { return mode.repair.people; });
   if (operations.coverage != "24x7" && !needs_people)
-    written["coverage"].has_no_effect("on uptime: only a failover, a backup, a standby and faults with 'repair: people' wait for these hours");
+    written["coverage"].has_no_effect("on uptime: only a failover, a backup, a standby and faults with 'repair: people' depend on the on-call hours");
   const auto scripts_work = [](const auto& owner) {
     return holds_for_any(owner.script, [](const failure::ScriptedFault& fault) { return traits(failure::effect_named(fault.mode)).planned; });
   };
@@ -158,7 +158,7 @@ void review_operations(const WrittenKey& written, const Operations& operations, 
     written["rebalance"].has_no_effect("with one replica, or if raft.rebalance is none");
   else if (operations.rebalance != RebalanceWhen::never &&
            !holds_for_any(scenario.clusters, [](const Cluster& one) { return product_of(one).balances_every == 0ns; }))
-    written["rebalance"].has_no_effect("because the product's own balancer returns the leaders; 'never' switches that off");
+    written["rebalance"].has_no_effect("because the product's own balancer moves the leaders back; 'never' switches that off");
   if (operations.standby) review_standby(written["standby"], *operations.standby, scenario);
   if (!can_happen(scenario, failure::Effect::replace) && !can_happen(scenario, failure::Effect::corrupt))
     written["backup"].has_no_effect("on uptime or data loss: no fault destroys a disk");
@@ -315,7 +315,7 @@ void review_start(const WrittenKey& written, const Cluster& cluster, const Scena
   if (!start.costs.is_added || !sends_snapshots)
     written["keepsLog"].has_no_effect(why);
   else if (!start.is_state_given)
-    written["keepsLog"].has_no_effect("unless the state is given: an assumed size causes no alarm");
+    written["keepsLog"].has_no_effect("unless the state is given, because an assumed size raises no alarm");
   if (!start.costs.is_added || !has_load)
     written["minSnapshotInterval"].has_no_effect(why);
   else if (snapshots.entries == 0)

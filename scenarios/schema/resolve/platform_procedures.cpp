@@ -12,7 +12,7 @@ namespace {
 std::optional<Law> law_with_mean(const Written<Law>& written, Context& context) {
   if (!written.ok) return std::nullopt;
   if (std::isfinite(written->mean_s())) return *written;
-  context.error(written.place, "this law has no mean; a pareto law needs a tail above 1");
+  context.error(written.place, "this distribution has no mean; a pareto distribution needs a tail above 1");
   return std::nullopt;
 }
 
@@ -28,7 +28,7 @@ void add_upgrades(const UpgradesDocument& written, Scenario& scenario, Context& 
   if (!written.every.ok || !restart) return;
   const double restart_s = restart->sample_mean_s();
   if (restart_s >= seconds(*written.every)) {
-    context.error(written.every.place, "updates must be further apart than the restart of one broker takes");
+    context.error(written.every.place, "the interval between updates must be longer than the restart of one broker");
     return;
   }
   if (*written.wait_for == failure::Rollout::WaitFor::pause && !written.pause.given)
@@ -67,7 +67,7 @@ void add_replacement(const NodeReplacementDocument& written, Scenario& scenario,
                         "census of the providers' notices (catalog/census; model-labelled): 77 events of the kind 'control'", context);
   if (!machine || !attach || !shortage) return;
   if (!std::isfinite(shortage->mean_square_s2())) {
-    context.error(written.shortage_duration.place, "the wait for the end of such a shortage has no mean; a pareto law needs a tail above 2");
+    context.error(written.shortage_duration.place, "the wait for the end of such a shortage has no mean; a pareto distribution needs a tail above 2");
     return;
   }
   const double rate = shortage->sample_mean_s() > 0 ? *written.shortage_rate : 0;

@@ -42,7 +42,7 @@ std::optional<double> measured_speed(const CalibrationDocument& document, double
       if (type.is_called(*document.type)) return Processor(type).speed(busy);
       known.push_back(type.name);
     }
-    context.error(document.type.place, "no machine type is called '" + *document.type + "'" + did_you_mean(*document.type, known, context));
+    context.error(document.type.place, "there is no machine type named '" + *document.type + "'" + did_you_mean(*document.type, known, context));
     return std::nullopt;
   }
   std::optional<double> speed;
@@ -51,7 +51,7 @@ std::optional<double> measured_speed(const CalibrationDocument& document, double
     if (std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) == cluster.pools.end()) continue;
     if (first == nullptr) first = &pool.machine;
     if (first->speed != pool.machine.speed) {
-      context.error(place, "the cluster's pools have machines of unlike speed; 'type' says on which of them it was measured");
+      context.error(place, "the cluster's pools have machines of different speeds. Use 'type' to say which one was measured");
       return std::nullopt;
     }
     speed = std::min(speed.value_or(HUGE_VAL), speed_on(pool, cluster, busy));
@@ -96,12 +96,12 @@ class Laying {
   void whole_core() {
     if (given_.cpu_share.given) return;
     cluster_.costs.cpu_share = 1;
-    explain("service.cpuShare", "1", "; all that slows commands is taken as one core of the leader");
+    explain("service.cpuShare", "1", "; the whole bottleneck is modelled as one core of the leader");
   }
   void client(double round_trip_s) {
     if (cluster_.client_round_trip) return;
     cluster_.client_round_trip = from_seconds(round_trip_s);
-    explain("client.roundTrip", time_text(round_trip_s), "; what one client waits beside costs, fsync and round trip");
+    explain("client.roundTrip", time_text(round_trip_s), "; the latency of one client, excluding processing, fsync and the round trip");
   }
 
  private:
@@ -133,8 +133,9 @@ void say_how_well(Calibration::Kind kind, const std::vector<double>& misses, con
                   .source = "fitted on " + std::to_string(misses.size()) + " measurements at " + where(place) + ", residuals up to " + per_cent(most),
                   .line = {}};
   if (most > poor)
-    context.warning(place, "these measurements are up to " + per_cent(most) +
-                               " off what is fitted on them; a wrong unit, another load beside, or more than one system");
+    context.warning(place,
+                    "these measurements are up to " + per_cent(most) +
+                        " away from the fitted model. Check for a wrong unit, for other load on the machines, or for data from more than one system");
 }
 
 void resolve_cpu(const ClusterDocument& written, const ProfileEntry& entry, const Catalogs& catalogs, const Scenario& scenario, Cluster& cluster, Context& context) {
@@ -159,8 +160,8 @@ void resolve_cpu(const ClusterDocument& written, const ProfileEntry& entry, cons
   }
   const auto [least, most] = std::minmax_element(rates.begin(), rates.end());
   if (*most < least_rate || *most - *least < least_spread * *most) {
-    context.error(place, "only one rate, " + analysis::shortest(*most) +
-                             "/s: a line needs two, far apart; the cores of an idle broker, 'rate: 0/s', are one of them");
+    context.error(place, "only one rate was measured, " + analysis::shortest(*most) +
+                             "/s. The fit needs two rates that are far apart. An idle broker ('rate: 0/s') can be one of them");
     return;
   }
   workload::Service shape = entry.costs.service;
@@ -169,14 +170,14 @@ void resolve_cpu(const ClusterDocument& written, const ProfileEntry& entry, cons
   const bool exporting = document.exporting.given ? *document.exporting : cluster.exports();
   if (!exporting) shape.exporter_s = 0;
   if (!(shape.processing_s + shape.leader_s + shape.exporter_s + shape.gateway_s + (replication - 1) * shape.follower_s > 0)) {
-    context.error(place, "by the profile '" + cluster.profile_name +
-                             "' a command costs nothing, so nothing says how the cores divide; write 'service:' instead");
+    context.error(place, "in the profile '" + cluster.profile_name +
+                             "', a command costs no CPU time, so the measured cores cannot be split into costs. Write 'service:' instead");
     return;
   }
   const analysis::Line line = analysis::fit_line(rates, cores);
   if (!(line.slope > 0)) {
-    context.error(place, "the cores do not grow with the rate: a command would cost " + significant(1e3 * line.slope * brokers, 2) +
-                             " core-ms; measure at rates farther apart, and for longer");
+    context.error(place, "the CPU use does not grow with the rate, so a command would cost " + significant(1e3 * line.slope * brokers, 2) +
+                             " core-ms. Measure at rates farther apart, and for longer");
     return;
   }
   std::vector<double> at_speed_one;
@@ -202,7 +203,7 @@ void check_littles_law(const LoopRowDocument& row, Context& context) {
   const double waits = *row.clients / *row.throughput;
   if (std::fabs(seconds(*row.latency) / waits - 1) <= poor) return;
   context.warning(row.latency.place, std::to_string(*row.clients) + " clients at " + analysis::shortest(*row.throughput) + "/s wait " +
-                                         analysis::human_time(waits, 3) + " for each answer, or pause between them (Little's law)");
+                                         analysis::human_time(waits, 3) + " for each response, or pause between them (Little's law)");
 }
 
 void resolve_closed_loop(const ClusterDocument& written, const Catalogs& catalogs, const Scenario& scenario, Cluster& cluster, Context& context) {
@@ -221,7 +222,7 @@ void resolve_closed_loop(const ClusterDocument& written, const Catalogs& catalog
   bool several = false;
   for (const LoopRowDocument& row : *loop.rows) {
     if (*row.throughput < least_rate) {
-      context.error(row.throughput.place, "nothing was answered: such a row says nothing");
+      context.error(row.throughput.place, "the throughput is 0, so this row cannot be used");
       return;
     }
     rows.push_back({*row.clients, *row.throughput, row.latency.given ? seconds(*row.latency) : 0});
@@ -230,10 +231,11 @@ void resolve_closed_loop(const ClusterDocument& written, const Catalogs& catalog
     most = std::max(most, *row.throughput);
   }
   if (alone == nullptr || !several) {
-    context.error(place,
-                  alone == nullptr
-                      ? "no row has one client: what one alone waits is the time that no load changes; measure that too"
-                      : "every row has one client: what a command costs shows where many wait; measure with so many that throughput grows no more");
+    context.error(
+        place,
+        alone == nullptr
+            ? "no row has exactly one client. Measure that too, because it gives the latency without load"
+            : "every row has one client, but the cost of a command shows only under saturation. Add clients until the throughput stops growing");
     return;
   }
   const analysis::ClosedLoopSetUp set_up{.replicas = loop.replicas.given ? *loop.replicas : cluster.replication,
@@ -244,25 +246,28 @@ void resolve_closed_loop(const ClusterDocument& written, const Catalogs& catalog
   const double way = set_up.flush_s + (set_up.replicas > 1 ? set_up.rtt_s : 0);
   if (unloaded < way) {
     context.error(alone->latency.given ? alone->latency.place : alone->throughput.place,
-                  "one client waits " + analysis::human_time(unloaded, 3) + ", less than one fsync and one round trip take together, " +
-                      analysis::human_time(way, 3) + "; one of them was measured elsewhere");
+                  "one client waits " + analysis::human_time(unloaded, 3) + ", which is less than one fsync plus one round trip, " +
+                      analysis::human_time(way, 3) + ". One of them must come from a different system");
     return;
   }
   const analysis::ClosedLoopFit fit = analysis::fit_closed_loop(rows, set_up);
   const bool is_finite = std::isfinite(fit.each_s) && std::isfinite(fit.batch_s) && std::isfinite(fit.rest_s) &&
                          std::all_of(fit.residuals.begin(), fit.residuals.end(), [](double miss) { return std::isfinite(miss); });
   if (!is_finite || (fit.each_s * most < least_load && fit.batch_s < least_load * unloaded)) {
-    context.error(place, is_finite ? "throughput grows as the clients do, so nothing says what a command costs; measure with more clients"
-                                   : "no costs fit these measurements; are clients, throughput and latency of the same run?");
+    context.error(
+        place, is_finite ? "the throughput still grows in proportion to the clients, so the cost of a command is unknown. Measure with more clients"
+                         : "no costs fit these measurements. Check that clients, throughput and latency come from the same run");
     return;
   }
   for (const LoopRowDocument& row : *loop.rows) check_littles_law(row, context);
   say_how_well(Calibration::Kind::closed_loop, fit.residuals, place, cluster, context);
   note_what_was_measured(document, most, *cluster.calibration);
   if (cluster.partitions > 1)
-    context.warning(place, "one group was measured; that " + std::to_string(cluster.partitions) + " groups share what it used up is an assumption");
+    context.warning(place, "only one group was measured. The figures assume that " + std::to_string(cluster.partitions) +
+                               " groups share the resource that it saturated");
   if (cluster.cpu_limit > 0)
-    context.warning(document.closed_loop.place, "'resources.cpu' has no effect with it: all that slows commands is taken as one core of each broker");
+    context.warning(document.closed_loop.place,
+                    "'resources.cpu' has no effect with a closed loop, because the whole bottleneck is modelled as one core of each broker");
   workload::Service service = fit.deployment().service;
   service.leader_s *= *speed;
   service.leader_batch_s *= *speed;

@@ -33,7 +33,7 @@ class ClientResolver {
     std::vector<std::string> known;
     known.reserve(catalogs.clients.size());
     for (const auto& library : catalogs.clients) known.push_back(library->name);
-    context_.error(place, "no client library is called '" + choice().name + "'" + did_you_mean(choice().name, known, context_));
+    context_.error(place, "there is no client library named '" + choice().name + "'" + did_you_mean(choice().name, known, context_));
   }
 
   void set_options() {
@@ -74,7 +74,7 @@ class ClientResolver {
     choice().is_via_given = written.kind.ok;
     if (via.kind == direct) {
       if (usual != direct)
-        context_.warning(written.kind.place, choice().library->title + " takes only one address, so it cannot change servers by itself");
+        context_.warning(written.kind.place, choice().library->title + " accepts only one address, so it cannot switch servers by itself");
       const char* why = "while client.via.kind is direct";
       ignore(written.removes_after, "via.removesAfter", why);
       ignore(written.closes_connections, "via.closesConnections", why);
@@ -90,7 +90,7 @@ class ClientResolver {
     choice().is_removal_given = written.removes_after.ok;
     choice().is_failover_given = written.fails_over_after.ok;
     if (regions == 1) ignore(written.fails_over_after, "via.failsOverAfter", "in one region");
-    explain(written.kind, "via.kind", usual == global ? "global" : "service", "assumption: the library takes one address");
+    explain(written.kind, "via.kind", usual == global ? "global" : "service", "assumption: the library accepts only one address");
     explain(written.removes_after, "via.removesAfter", seconds_value(via.removes_after),
             via.kind == proxy ? "HAProxy's manual: inter 2s, fall 3" : "Kubernetes, node-monitor-grace-period");
     if (regions > 1)
@@ -102,7 +102,7 @@ class ClientResolver {
     if (!written_.keep_alive.ok || !choice().library) return;
     const Duration shortest = shortest_wait(choice());
     if (written_.keep_alive->most >= shortest) return;
-    context_.warning(written_.keep_alive.place, fmt::format("{} cannot be set to leave a dead or frozen server within {}: it can need {}",
+    context_.warning(written_.keep_alive.place, fmt::format("{} cannot be configured to leave a dead or frozen server within {}. It can need {}",
                                                             choice().library->title, seconds_value(written_.keep_alive->most), seconds_value(shortest)) +
                                                     as_hint(". Give client.library and client.options in place of client.keepAlive"));
   }
@@ -131,7 +131,8 @@ class ClientResolver {
       if (!remedy.library.empty() && std::ranges::count(choice().others, remedy.library, &ClientLibrary::name) == 0)
         context_.error(place, fmt::format("a remedy of {} names the library '{}', which no catalogue has", choice().name, remedy.library));
     if (uses_library() && written_.way.ok && *written_.way == clients::Way::leader && product_.client_way != clients::Way::leader)
-      context_.warning(written_.way.place, "of the timers of " + choice().library->title + ", only its keep-alive counts with 'way: leader'");
+      context_.warning(written_.way.place,
+                       "with 'way: leader', the figures use only the keep-alive of " + choice().library->title + ", and none of its other timers");
     const std::vector<std::string>& products = choice().library->products;
     if (!written_.library.ok || products.empty() || std::ranges::count(products, product_.words.name) > 0) return;
     context_.warning(place, fmt::format("{} is a client of {}, not of {}", choice().name, products.front(), product_.words.name));
@@ -150,7 +151,7 @@ class ClientResolver {
       context_.warning(written.value.place, fmt::format("{} uses {} in place of this {}", library.title, seconds_value(used), option->name));
     if (used < option->server_least)
       context_.warning(written.value.place,
-                       fmt::format("with its defaults, the server closes the connections of clients whose {} is below {}; the figures leave that out",
+                       fmt::format("with its defaults, the server closes the connections of clients whose {} is below {}. The figures leave that out",
                                    option->name, seconds_value(option->server_least)));
   }
 

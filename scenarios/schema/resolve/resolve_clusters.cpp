@@ -41,7 +41,7 @@ const NodePool* find_pool(const Scenario& scenario, std::string_view name) {
 
 const NodePool* check_pool(const Written<std::string>& name, const Scenario& scenario, Context& context) {
   const NodePool* pool = find_pool(scenario, *name);
-  if (pool == nullptr) context.error(name.place, "no node pool is called '" + *name + "'" + did_you_mean(*name, pool_names(scenario), context));
+  if (pool == nullptr) context.error(name.place, "there is no node pool named '" + *name + "'" + did_you_mean(*name, pool_names(scenario), context));
   return pool;
 }
 
@@ -89,7 +89,7 @@ void resolve_profile(const ClusterDocument& written, const Catalogs& catalogs, C
   cluster.profile_name = *written.profile;
   const ProfileEntry* entry = catalogs.profile(cluster.profile_name);
   if (entry == nullptr) {
-    context.error(written.profile.place, "no profile is called '" + cluster.profile_name + "'" + profile_meant_by(cluster.profile_name, catalogs));
+    context.error(written.profile.place, "there is no profile named '" + cluster.profile_name + "'" + profile_meant_by(cluster.profile_name, catalogs));
     return;
   }
   cluster.profile = entry->profile;
@@ -126,15 +126,15 @@ void resolve_instances(const LoadDocument& load, Cluster& cluster, Context& cont
   to.client_bytes_per_instance = writes.client_bytes;
   to.is_task_assumed = !load.tasks.ok && !load.records.ok && !load.appends_each.ok && !load.calibrate.given;
   to.payload_bytes = process.payload_bytes;
-  if (!load.tasks.ok) context.explain_default(path + "tasksPerInstance", "1", "assumption: the smallest process that waits for somebody");
+  if (!load.tasks.ok) context.explain_default(path + "tasksPerInstance", "1", "assumption: the smallest process with a wait state");
   if (!load.appends_each.ok)
     context.explain_default(
         path + "appendsPerInstance", number_text(to.appends_per_instance),
-        "3 and 3 a task: create, activate and complete, each a command and one batch of what follows (Zeebe ProcessingCfg.java); ten "
+        "3, plus 3 per task: create, activate and complete, each a command and one batch of what follows (Zeebe ProcessingCfg.java); ten "
         "tasks cost 5.25 times as much as one (zeebe-chaos 2023-12-20)");
   if (!load.records.ok)
     context.explain_default(path + "recordsPerInstance", number_text(to.records_per_instance),
-                            "36 and 13 a task; zeebe-chaos 2026-04-17: 14,700 records/s at 300 instances/s with one task");
+                            "36, plus 13 per task; zeebe-chaos 2026-04-17: 14,700 records/s at 300 instances/s with one task");
   if (!load.payload.ok) context.explain_default(path + "payload", "0.5KiB", "zeebe-chaos 2025-11-27: stress tests");
 }
 
@@ -179,9 +179,10 @@ void resolve_appends(const LoadDocument& load, Cluster& cluster, Context& contex
   cluster.load.is_stated_in_bytes = load.throughput.given;
   if (load.size.ok) return;
   if (batch_bytes && !load.throughput.given && cluster.load.appends_per_s > 0)
-    context.warning(load.appends.place,
-                    fmt::format("this rate counts batches of {:g} KiB, not records, so it is {:.3g} MB/s; give the load in MB/s, or its size",
-                                static_cast<double>(*batch_bytes) / 1024, log_bytes_per_s(cluster.load) / 1e6));
+    context.warning(
+        load.appends.place,
+        fmt::format("this rate counts batches of {:g} KiB, not records, so it equals {:.3g} MB/s. Give the load in MB/s, or give its size",
+                    static_cast<double>(*batch_bytes) / 1024, log_bytes_per_s(cluster.load) / 1e6));
   if (batch_bytes)
     context.explain_default(cluster.path + ".load.size", std::to_string(cluster.load.bytes) + 'B', "inSync.batch");
   else
@@ -197,7 +198,7 @@ void resolve_peak(const LoadDocument& load, Cluster& cluster, Context& context) 
   if (load.peak->counts_tasks && load.tasks.ok) per_s /= std::max(1.0, *load.tasks);
   if (load.peak->counts_bytes && counts_instances)
     context.error(load.peak.place, "the load counts process instances, so its peak needs a rate such as 200/s");
-  if (load.peak->counts_tasks && !counts_instances) context.error(load.peak.place, "tasks belong to processInstances");
+  if (load.peak->counts_tasks && !counts_instances) context.error(load.peak.place, "tasks apply only to a load of processInstances");
 }
 
 void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& context) {
@@ -211,8 +212,8 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
   switch (load.kind) {
     case Load::Kind::none:
       if (!written.load.given)
-        context.warning(written.profile.place,
-                        "no load: elections take a slightly different time in an idle cluster" + as_hint("; write 'load: none' if that is meant"));
+        context.warning(written.profile.place, "no load is given, and election times differ slightly in an idle cluster" +
+                                                   as_hint(". Write 'load: none' if the cluster really is idle"));
       return;
     case Load::Kind::process_instances:
       cluster.load.process_instances_per_s = *load.process_instances;
@@ -222,10 +223,10 @@ void resolve_load(const ClusterDocument& written, Cluster& cluster, Context& con
     case Load::Kind::appends: resolve_appends(load, cluster, context); break;
   }
   if (load.peak.ok) resolve_peak(load, cluster, context);
-  if (cluster.load.appends_per_s <= 0) context.error(written.load.place, "a load of nothing: write 'load: none'");
+  if (cluster.load.appends_per_s <= 0) context.error(written.load.place, "the load must be above 0. For an idle cluster, write 'load: none'");
   if (cluster.load.appends_per_s > 1e6 * cluster.partitions)
-    context.error(written.load.place, "more than a million appends a second for a partition is no load that any disk carries");
-  if (cluster.load.bytes < 1) context.error(written.load.place, "an append carries at least one byte");
+    context.error(written.load.place, "the load exceeds a million appends per second per partition, which no disk can sustain");
+  if (cluster.load.bytes < 1) context.error(written.load.place, "an append must be at least one byte long");
 }
 
 // The number of brokers in each zone.
@@ -247,8 +248,9 @@ void warn_of_equal_priorities(const Place& place, const Cluster& cluster, const 
     return context.warning(place, shares[0].zone + " and " + shares[1].zone + " have the same priority, but Zeebe puts all preferred leaders into " +
                                       shares[0].zone + ", which is listed first");
   if (const int missing = partitions_missing_shares(cluster, scenario.topology); missing > 0)
-    context.warning(place, "all zones have the same priority, so Zeebe uses round robin: " + std::to_string(missing) + " of " + std::to_string(cluster.partitions) +
-                               " partitions do not have these replicas in each zone; give the zones different priorities");
+    context.warning(place, "all zones have the same priority, so Zeebe uses round robin. As a result, " + std::to_string(missing) + " of " +
+                               std::to_string(cluster.partitions) +
+                               " partitions do not have the requested replicas in each zone. Give the zones different priorities");
 }
 
 void resolve_shares(const PlacementDocument& placement, const Place& place, Cluster& cluster, const NodePool* pool, const Scenario& scenario, Context& context) {
@@ -258,7 +260,7 @@ void resolve_shares(const PlacementDocument& placement, const Place& place, Clus
   for (const auto& share : *placement.shares) {
     if (!share.zone.ok || !share.replicas.ok || !share.priority.ok) return;
     sum += *share.replicas;
-    if (!seen.insert(*share.zone).second) context.error(share.zone.place, "the zone '" + *share.zone + "' is there twice");
+    if (!seen.insert(*share.zone).second) context.error(share.zone.place, "the zone '" + *share.zone + "' is listed twice");
     cluster.shares.push_back({*share.zone, *share.replicas, *share.priority});
     if (pool == nullptr) continue;
     int brokers = 0;
@@ -273,11 +275,11 @@ void resolve_shares(const PlacementDocument& placement, const Place& place, Clus
                                               " has " + std::to_string(brokers));
   }
   if (sum != cluster.replication)
-    context.error(place, "the zones hold " + std::to_string(sum) + " replicas together; the replication is " + std::to_string(cluster.replication));
+    context.error(place, "the zones hold " + std::to_string(sum) + " replicas in total, but the replication factor is " + std::to_string(cluster.replication));
   std::stable_sort(cluster.shares.begin(), cluster.shares.end(), [](const ZoneShare& a, const ZoneShare& b) { return a.priority > b.priority; });
   if (context.error_count() == 0 && !brokers_of.empty()) warn_of_equal_priorities(place, cluster, scenario, context);
   if (const std::string& since = product_of(cluster).zone_aware_since; !since.empty())
-    context.warning(place, "zone-aware placement came with " + since + "; " + cluster.profile_name + " would not place so");
+    context.warning(place, "zone-aware placement was added in " + since + ", so " + cluster.profile_name + " would not place replicas this way");
 }
 
 void resolve_fixed(const PlacementDocument& placement, const Place& place, Cluster& cluster, Context& context) {
@@ -290,9 +292,10 @@ void resolve_fixed(const PlacementDocument& placement, const Place& place, Clust
       continue;
     }
     if (!seen.insert(*partition.partition).second)
-      context.error(partition.partition.place, "partition " + std::to_string(*partition.partition) + " is there twice");
+      context.error(partition.partition.place, "partition " + std::to_string(*partition.partition) + " is listed twice");
     if (static_cast<int>(partition.replicas->size()) != cluster.replication)
-      context.error(partition.replicas.place, std::to_string(partition.replicas->size()) + " replicas; the replication is " + std::to_string(cluster.replication));
+      context.error(partition.replicas.place, std::to_string(partition.replicas->size()) + " replicas are listed, but the replication factor is " +
+                                                  std::to_string(cluster.replication));
     auto& replicas = cluster.fixed[static_cast<std::size_t>(*partition.partition - 1)];
     replicas.clear();
     std::set<int> brokers;
@@ -300,15 +303,16 @@ void resolve_fixed(const PlacementDocument& placement, const Place& place, Clust
     for (const auto& replica : *partition.replicas) {
       if (!replica.broker.ok || !replica.priority.ok) return;
       if (*replica.broker >= cluster.brokers)
-        context.error(replica.broker.place,
-                      "there is no broker " + std::to_string(*replica.broker) + "; they count from 0 to " + std::to_string(cluster.brokers - 1));
+        context.error(replica.broker.place, "there is no broker " + std::to_string(*replica.broker) + "; brokers are numbered from 0 to " +
+                                                std::to_string(cluster.brokers - 1));
       if (!brokers.insert(*replica.broker).second)
-        context.error(replica.broker.place, "broker " + std::to_string(*replica.broker) + " is there twice");
+        context.error(replica.broker.place, "broker " + std::to_string(*replica.broker) + " is listed twice");
       tops = *replica.priority == top ? tops + 1 : *replica.priority > top ? 1 : tops;
       top = std::max(top, *replica.priority);
       replicas.push_back({*replica.broker, *replica.priority});
     }
-    if (tops > 1) context.warning(partition.replicas.place, "no primary: the highest priority is there twice");
+    if (tops > 1)
+      context.warning(partition.replicas.place, "this partition has no preferred leader, because two replicas share the highest priority");
   }
   if (static_cast<int>(seen.size()) < cluster.partitions)
     context.error(place, "only " + std::to_string(seen.size()) + " of " + std::to_string(cluster.partitions) + " partitions are placed");
@@ -316,8 +320,8 @@ void resolve_fixed(const PlacementDocument& placement, const Place& place, Clust
 
 void check_replication(const ClusterDocument& written, const Cluster& cluster, const NodePool* pool, Context& context) {
   if (cluster.replication > cluster.brokers) {
-    context.error(written.replication.place,
-                  "a replication of " + std::to_string(cluster.replication) + " needs as many brokers; there are " + std::to_string(cluster.brokers));
+    context.error(written.replication.place, "a replication factor of " + std::to_string(cluster.replication) +
+                                                 " needs at least as many brokers, but the cluster has " + std::to_string(cluster.brokers));
     return;
   }
   std::set<std::string> regions;
@@ -326,10 +330,10 @@ void check_replication(const ClusterDocument& written, const Cluster& cluster, c
   const bool is_dual_region = cluster.replication == 4 && regions.size() == 2;  // Camunda recommends four replicas for two regions.
   if (cluster.replication % 2 == 0 && !is_dual_region && !product_of(cluster).needs_odd_replicas && write_rule_of(cluster).is_majority())
     context.warning(written.replication.place, std::to_string(cluster.replication) + " replicas tolerate no more failures than " +
-                                                   std::to_string(cluster.replication - 1) + "; an odd number costs less");
+                                                   std::to_string(cluster.replication - 1) + ", which would cost less");
   if (pool != nullptr && pool->nodes > 0 && cluster.brokers > pool->nodes)
-    context.warning(written.brokers.place,
-                    std::to_string(cluster.brokers) + " brokers share " + std::to_string(pool->nodes) + " nodes; one node's loss takes several");
+    context.warning(written.brokers.place, std::to_string(cluster.brokers) + " brokers share " + std::to_string(pool->nodes) +
+                                               " nodes, so one node failure can stop several brokers");
 }
 
 // Sets the cluster's node pools and returns them combined into one pool. Returns nothing if the cluster has no pool or names an unknown one.
@@ -339,7 +343,7 @@ std::optional<NodePool> resolve_pools_of(const ClusterDocument& written, Cluster
     for (const auto& name : *written.node_pool) {
       const NodePool* pool = check_pool(name, scenario, context);
       if (pool == nullptr) return std::nullopt;
-      if (std::find(pools.begin(), pools.end(), pool) != pools.end()) context.error(name.place, "the node pool '" + *name + "' is there twice");
+      if (std::find(pools.begin(), pools.end(), pool) != pools.end()) context.error(name.place, "the node pool '" + *name + "' is listed twice");
       pools.push_back(pool);
     }
   } else if (scenario.topology.pools.size() == 1) {
@@ -392,7 +396,7 @@ void warn_of_hard_disks(const ClusterDocument& written, const Cluster& cluster, 
     return pool.disk.type == "hdd" && !pool.disk.is_fsync_given && std::ranges::count(cluster.pools, pool.name) > 0;
   };
   if (product_of(cluster).allows_hard_disks && std::ranges::any_of(scenario.topology.pools, has_them))
-    context.warning(written.profile.place, "hard disks suit only a light load: slow writes can cause elections, which the figures leave out");
+    context.warning(written.profile.place, "hard disks suit only a light load. Slow writes can cause elections, which the figures leave out");
 }
 
 void resolve_cluster(const ClusterDocument& written, const std::string& name, const std::string& path, const Catalogs& catalogs, Scenario& scenario,
@@ -438,7 +442,7 @@ void resolve_cluster(const ClusterDocument& written, const std::string& name, co
 void resolve_clusters(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   if (document.cluster) resolve_cluster(*document.cluster, "cluster", "cluster", catalogs, scenario, context);
   if (document.clusters->size() > most_clusters) {
-    context.error(document.clusters.place, "more than 100 clusters; no scenario needs that");
+    context.error(document.clusters.place, "a scenario can have at most 100 clusters");
     return;
   }
   for (const auto& written : document.clusters.value)
@@ -474,7 +478,7 @@ void resolve_rest(const Document& document, Scenario& scenario, Context& context
     for (const auto& name : written.manages) {
       if (!name.ok) continue;
       if (std::find(known.begin(), known.end(), *name) == known.end())
-        context.error(name.place, "no cluster is called '" + *name + "'" + did_you_mean(*name, known, context));
+        context.error(name.place, "there is no cluster named '" + *name + "'" + did_you_mean(*name, known, context));
       management.manages.push_back(*name);
     }
     scenario.management = std::move(management);

@@ -29,7 +29,7 @@ void resolve_prices(const Document& document, const Catalogs& catalogs, Scenario
     scenario.prices = *found;
     return;
   }
-  context.error(written.place, "no price catalogue is called '" + name + "'" + did_you_mean(name, catalogs.price_names(), context));
+  context.error(written.place, "there is no price catalogue named '" + name + "'" + did_you_mean(name, catalogs.price_names(), context));
 }
 
 // The exchange rate between two currencies. `rates` start from the euro, so the result combines two of them.
@@ -66,9 +66,9 @@ void resolve_exchange(const CostsDocument& written, const Catalogs& catalogs, Sc
   if (costs.currency.empty() && scenario.prices) costs.currency = scenario.prices->currency;
   for (const auto& one : written.exchange) {
     if (!one.rate.ok || !one.date.ok || !one.source.ok) continue;
-    if (*one.rate == 0) context.error(one.rate.place, "a currency is worth more than nothing");
+    if (*one.rate == 0) context.error(one.rate.place, "an exchange rate must be above 0");
     if (*one.name == costs.currency) context.error(one.name.place, "the bill is in " + costs.currency + " already");
-    if (costs.currency.empty()) context.error(one.name.place, "into which currency? Say costs.currency");
+    if (costs.currency.empty()) context.error(one.name.place, "an exchange rate needs a target currency; set costs.currency");
     costs.exchanges.push_back({*one.name, costs.currency, {*one.rate}, *one.date, *one.source});
   }
   if (!costs.currency.empty()) add_known_rates(catalogs.rates, costs);
@@ -76,8 +76,8 @@ void resolve_exchange(const CostsDocument& written, const Catalogs& catalogs, Sc
   const std::string& wanted = *written.convert_to;
   const auto back = std::find_if(costs.exchanges.begin(), costs.exchanges.end(), [&](const cost::Exchange& one) { return one.from == wanted; });
   if (back == costs.exchanges.end()) {
-    context.error(written.convert_to.place, "no rate between " + costs.currency + " and " + wanted + " is known; give one: costs.exchange." + wanted +
-                                                ": {rate: what 1 " + wanted + " is worth in " + costs.currency + ", date: ..., source: ...}");
+    context.error(written.convert_to.place, "no exchange rate between " + costs.currency + " and " + wanted + " is known; give one: costs.exchange." +
+                                                wanted + ": {rate: what 1 " + wanted + " is worth in " + costs.currency + ", date: ..., source: ...}");
     return;
   }
   const cost::Exchange there{costs.currency, wanted, {cost::to_millionths(1 / cost::value_of(back->rate.millionths)).value_or(0)}, back->date, back->source};
@@ -96,7 +96,7 @@ void resolve_pool_costs(const CostsDocument& written, Scenario& scenario, Contex
   for (const auto& pool : scenario.topology.pools) known.push_back(pool.name);
   for (const auto& one : written.pools) {
     if (std::find(known.begin(), known.end(), *one.name) == known.end())
-      context.error(one.name.place, "no node pool is called '" + *one.name + "'" + did_you_mean(*one.name, known, context));
+      context.error(one.name.place, "there is no node pool named '" + *one.name + "'" + did_you_mean(*one.name, known, context));
     scenario.costs.pools.push_back({*one.name, *one.purchase});
   }
 }
@@ -141,7 +141,7 @@ void resolve_staff(const StaffDocument& written, Costs& costs, Context& context)
     if (year)
       costs.staff->per_year = *year;
     else
-      context.error(written.salary.place, "a salary beyond what can be counted");
+      context.error(written.salary.place, "this salary is too large");
   }
   if (written.on_call_share.ok) costs.staff->on_call_share = {*cost::to_millionths(*written.on_call_share)};
 }

@@ -76,10 +76,10 @@ const char* example(ValueKind unit) {
     case ValueKind::fraction: return "a fraction such as '99.95%'";
     case ValueKind::seconds: return "a duration such as '10s'";
     case ValueKind::number: return "a number such as '4.5'";
-    case ValueKind::yearly: return "a number a year such as '4.5' or '4.5/year'";
-    case ValueKind::byte_rate: return "bytes a second such as '50MB/s'";
+    case ValueKind::yearly: return "a number per year such as '4.5' or '4.5/year'";
+    case ValueKind::byte_rate: return "bytes per second such as '50MB/s'";
     case ValueKind::rate: return "a rate such as '100/s'";
-    case ValueKind::money: return "money a month such as '1500 USD'";
+    case ValueKind::money: return "a monthly amount such as '1500 USD'";
   }
   return "";
 }
@@ -112,9 +112,9 @@ bool check_topic(std::string_view metric, std::string_view pattern, const Expect
     for (const Topic& topic : cluster.topics)
       if (!topic.holds_offsets() && (line.cluster.empty() || line.cluster == cluster.name)) names.push_back(topic.name);
   if (std::ranges::count(names, name) > 0) return true;
-  if (name == offsets_topic) return context.error(line.place, "the topic of offsets has no figures of its own; use capability.consume.uptime");
+  if (name == offsets_topic) return context.error(line.place, "the offsets topic has no figures of its own; use capability.consume.uptime");
   const std::string hint = names.empty() ? "; list it under 'topics' of a cluster with the profile kafka-4" : did_you_mean(name, names, context);
-  return context.error(line.place, "no topic is called '" + std::string(name.substr(0, 60)) + "'" + hint);
+  return context.error(line.place, "there is no topic named '" + std::string(name.substr(0, 60)) + "'" + hint);
 }
 
 void read_expectation(const Written<std::string>& written, Scenario& scenario, Context& context) {
@@ -127,7 +127,7 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
   }
   const bool has_equals = at + 1 < text.size() && text[at + 1] == '=';
   if ((text[at] != '<' && text[at] != '>')) {
-    context.error(written.place, "expected one of >=, <=, > and <; equality of a measured number means nothing");
+    context.error(written.place, "expected one of >=, <=, > and <; a measured value cannot be tested for equality");
     return;
   }
   using enum Expectation::Comparison;
@@ -148,7 +148,7 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
   if (metric == nullptr) {
     std::vector<std::string> known;
     for (const analysis::KnownMetric& each : analysis::known_metrics()) known.emplace_back(each.name);
-    context.error(written.place, "no metric is called '" + std::string(name.substr(0, 60)) + "'" + did_you_mean(name, known, context));
+    context.error(written.place, "there is no metric named '" + std::string(name.substr(0, 60)) + "'" + did_you_mean(name, known, context));
     return;
   }
   if (metric->section == "topics" && !check_topic(name, metric->name, expectation, scenario, context)) return;
@@ -160,12 +160,12 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
   }
   if (!read_value(value, value_kind_of(*metric), expectation)) {
     const bool is_yearly_cost = value_kind_of(*metric) == ValueKind::money && analysis::money_period(name) == "year";
-    context.error(written.place, "expected " + std::string(is_yearly_cost ? "money a year such as '20000 USD'" : example(value_kind_of(*metric))) +
-                                     " behind " + expectation.metric.substr(0, 60) + ", not '" + std::string(value.substr(0, 60)) + "'");
+    context.error(written.place, "expected " + std::string(is_yearly_cost ? "a yearly amount such as '20000 USD'" : example(value_kind_of(*metric))) +
+                                     " after " + expectation.metric.substr(0, 60) + ", not '" + std::string(value.substr(0, 60)) + "'");
     return;
   }
   if (value_kind_of(*metric) == ValueKind::fraction && (expectation.value < 0 || expectation.value > 1)) {
-    context.error(written.place, "a fraction lies between 0% and 100%");
+    context.error(written.place, "a fraction must be between 0% and 100%");
     return;
   }
   if (value_kind_of(*metric) == ValueKind::money) {
@@ -174,7 +174,7 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
       context.error(
           written.place,
           std::string(name) + " is in " + counted_in + ", and cannot be compared with " + expectation.currency + "; write the amount in " + counted_in +
-              (name == "cost.downtime" ? "" : ", or have the bill in " + expectation.currency + " with 'costs: {convertTo: " + expectation.currency + "}'"));
+              (name == "cost.downtime" ? "" : ", or convert the bill to " + expectation.currency + " with 'costs: {convertTo: " + expectation.currency + "}'"));
       return;
     }
   }

@@ -118,15 +118,15 @@ void check_effect_target(const std::string& effect, const std::vector<Element>& 
     return;
   }
   if (elements.size() > (is_cut ? 2u : 1u)) {
-    context.error(place, "'" + effect + "' hits " + (is_cut ? "one element, or lies between two" : "one element"));
+    context.error(place, "'" + effect + "' hits " + (is_cut ? "one element, or the link between two" : "one element"));
     return;
   }
   if (elements.size() < 2) return;
   const failure::Scope kind = *elements[0].scope;
   if (kind != *elements[1].scope || (kind != broker && kind != zone && kind != region))
-    context.error(place, "a cut between two lies between two brokers, two zones or two regions");
+    context.error(place, "a link must connect two brokers, two zones or two regions");
   else if (elements[0].name == elements[1].name)
-    context.error(place, "a cut between two lies between different ones");
+    context.error(place, "a link must connect two different elements");
 }
 
 // For a fault that names an effect. `mode` is null unless the script has named a mode that is switched off.
@@ -151,8 +151,9 @@ void check_crews(const std::vector<failure::Mode>& modes, const Place& place, Co
     if (mode.repair.crew.empty()) continue;
     const auto first = std::find_if(modes.begin(), modes.end(), [&](const failure::Mode& other) { return other.repair.crew == mode.repair.crew; });
     if (first->repair.crews != mode.repair.crews)
-      context.error(Place{place.file, 0, 0}, "'" + first->name + "' and '" + mode.name + "' share the crew '" + mode.repair.crew + "', and one says " +
-                                                 std::to_string(first->repair.crews) + " crews, the other " + std::to_string(mode.repair.crews));
+      context.error(Place{place.file, 0, 0}, "'" + first->name + "' and '" + mode.name + "' share the crew '" + mode.repair.crew +
+                                                 "', but one gives " + std::to_string(first->repair.crews) + " crews, the other " +
+                                                 std::to_string(mode.repair.crews));
   }
 }
 
@@ -166,10 +167,9 @@ void warn_of_endless_elections(const std::vector<ModeDocument>& modes, const Sce
   if (cluster == scenario.clusters.end()) return;
   for (const ModeDocument& mode : modes)
     if (mode.effect.ok && *mode.effect == failure::Effect::cut_one_way)
-      context.warning(mode.effect.place,
-                      "'" + cluster->profile_name +
-                          "' has neither pre-votes nor vote leases: elections may follow each other for as long as this cut lasts. "
-                          "All are simulated, so long or frequent cuts can take minutes");
+      context.warning(mode.effect.place, "'" + cluster->profile_name +
+                                             "' has neither pre-votes nor vote leases, so elections may repeat for as long as this link failure "
+                                             "lasts. Each one is simulated, so long or frequent link failures can make the run take minutes");
 }
 
 }  // namespace
@@ -205,7 +205,7 @@ void resolve_faults(const Document& document, const Catalogs& catalogs, Scenario
       std::vector<std::string> known{"none"};
       for (const auto& each : catalogs.faults) known.push_back(each.name);
       context.error(document.catalogs.faults.place,
-                    "no failure catalogue is called '" + scenario.catalogs.faults + "'" + did_you_mean(scenario.catalogs.faults, known, context));
+                    "there is no failure catalogue named '" + scenario.catalogs.faults + "'" + did_you_mean(scenario.catalogs.faults, known, context));
     }
   }
   add_evictions(document, scenario, context);
@@ -270,10 +270,10 @@ void resolve_script(const std::vector<ScriptDocument>& document, const Catalogs&
         if (&script == &scenario.script)
           good = context.error(name.place, "only the script of an incident can name the '" + *name + "'; name a broker, such as 'broker-0'");
         else if (std::ranges::any_of(*written.on, is_named))
-          good = context.error(name.place, "'" + *name + "' could be the other one of the two; write [leader, follower], or name both");
+          good = context.error(name.place, "'" + *name + "' could be the same as the other end of the link; write [leader, follower], or name both");
       }
       if (!elements.back().scope)
-        good = context.error(name.place, "nothing is called '" + *name +
+        good = context.error(name.place, "there is no element named '" + *name +
                                              "'; expected a region, a zone 'region/zone', a broker 'broker-0' or 'cluster/0', a node 'pool-0', a "
                                              "pool in a zone 'pool/region/zone', a cluster" +
                                              (&script == &scenario.script ? " or 'backbone'" : ", 'backbone', 'leader' or 'follower'"));
@@ -292,7 +292,7 @@ void resolve_script(const std::vector<ScriptDocument>& document, const Catalogs&
         mode = &*silent;
         fault.mode = Enum<failure::Effect>::word(mode->effect);
         if (traits(mode->effect).slows && (fault.mode != mode->name || traits(mode->effect).slows_links()))
-          context.error(written.fault.place, "'" + *written.fault + "' is switched off, and with it how slow or lossy it is");
+          context.error(written.fault.place, "'" + *written.fault + "' is switched off, so its delay or loss is unknown");
       }
     }
     const bool names_cluster = elements.size() == 1 && elements.front().scope == failure::Scope::cluster;
@@ -304,7 +304,7 @@ void resolve_script(const std::vector<ScriptDocument>& document, const Catalogs&
       std::vector<std::string> known(effects.begin(), effects.end());
       for (const auto& each : modes)
         if (std::ranges::count(effects, each.name) == 0) known.push_back(each.name);
-      context.error(written.fault.place, "no fault is called '" + fault.mode + "'" + did_you_mean(fault.mode, known, context));
+      context.error(written.fault.place, "there is no fault named '" + fault.mode + "'" + did_you_mean(fault.mode, known, context));
     } else if (fault.mode == full_disk_fault) {
       fault.is_of_full_disk = true;
       check_target(fault.mode, {1, failure::Scope::broker}, elements, written.on.place, context);

@@ -112,8 +112,7 @@ Duration end_of_returns(const Incident& incident, const Scenario& scenario) {
 void explain_defaults(const IncidentDocument& written, const Incident& incident, const Cluster& cluster, Context& context) {
   const std::string path = "incidents." + incident.name + '.';
   if (!written.length.given)
-    context.explain_default(path + "length", number_text(seconds(incident.length)) + 's',
-                            "10 min, or a third longer than the script where that is more");
+    context.explain_default(path + "length", number_text(seconds(incident.length)) + 's', "10 min, or a third longer than the script if that is more");
   if (!written.load && !incident.load.rates.empty())
     context.explain_default(path + "load.rate", number_text(incident.load.rates.front().per_s) + "/s", "the load of " + cluster.path);
   if (!written.clients || !written.clients->timeout.given)
@@ -121,9 +120,9 @@ void explain_defaults(const IncidentDocument& written, const Incident& incident,
   if (!written.clients || !written.clients->routing.given)
     context.explain_default(path + "clients.routing", Enum<workload::Routing>::word(incident.load.routing),
                             incident.load.routing == workload::Routing::free ? "Zeebe RequestRetryHandler: any partition can start a process instance"
-                                                                             : "an append belongs where its key is");
+                                                                             : "an append goes to the partition of its key");
   if ((!written.clients || !written.clients->spacing.given) && incident.load.kind == workload::Load::Kind::poisson)
-    context.explain_default(path + "clients.spacing", "poisson", "many clients that know nothing of each other");
+    context.explain_default(path + "clients.spacing", "poisson", "many independent clients");
   if (incident.load.retries.deadline > 0ns)
     context.explain_default(path + "clients.retries", "until the timeout of the cluster's clients", "Kafka's ProducerConfig, delivery.timeout.ms");
   else if (!written.clients || !written.clients->retries)
@@ -199,7 +198,7 @@ void resolve_incidents(const std::vector<IncidentDocument>& document, const Cata
       for (const Cluster& cluster : scenario.clusters) known.push_back(cluster.name);
       const auto found = std::find(known.begin(), known.end(), *written.cluster);
       if (found == known.end())
-        context.error(written.cluster.place, "no cluster is called '" + *written.cluster + "'" + did_you_mean(*written.cluster, known, context));
+        context.error(written.cluster.place, "there is no cluster named '" + *written.cluster + "'" + did_you_mean(*written.cluster, known, context));
       else
         incident.cluster = static_cast<std::size_t>(found - known.begin());
     }
@@ -228,7 +227,8 @@ Result<void> read_arrivals(std::string_view csv, const std::string& file, Incide
   const auto table = read_csv(csv, file);
   if (!table) return fail(table.error());
   const auto column = std::find(table->names.begin(), table->names.end(), "at");
-  if (column == table->names.end()) return fail(Place{file, 1, 0}, "there is no column 'at': seconds from the incident's start, one command a line");
+  if (column == table->names.end())
+    return fail(Place{file, 1, 0}, "there is no column 'at'. It must give the seconds since the start of the incident, with one command per line");
   const auto index = static_cast<std::size_t>(column - table->names.begin());
   Errors errors;
   std::vector<Instant> instants;

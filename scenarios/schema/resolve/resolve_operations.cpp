@@ -38,11 +38,12 @@ void resolve_failover(const RegionFailoverDocument& written, const Place& place,
     spans_regions = true;
     if (cluster.profile.membership != raft::Membership::joint)
       context.error(
-          place, cluster.name + ": " + cluster.profile.name +
-                     " changes its members one at a time, and a failover is simulated for systems that change several at once; leave failover out");
+          place,
+          cluster.name + ": " + cluster.profile.name +
+              " changes its members one at a time, but a failover is only simulated for systems that change several at once. Leave failover out");
     else if (const Product& product = product_of(cluster); !product.has_region_failover)
-      context.warning(place, "the steps of a failover and their default times are Camunda's; check that " + product.words.name +
-                                 " can go on without the replicas of a lost region, and give your own times");
+      context.warning(place, "the failover steps and their default times come from Camunda. Check that " + product.words.name +
+                                 " can continue without the replicas of a lost region, and give your own times");
   }
   if (!spans_regions) context.warning(place, "'operations.failover' has no effect: no cluster has brokers in two regions");
 }
@@ -62,7 +63,7 @@ void resolve_member_replacement(const MemberReplacementDocument& written, Operat
   const auto tolerates_a_loss = [](const Cluster& cluster) { return cluster.replication > 2; };
   if (operations.replaced_by && operations.replaced_by != ReplacedBy::nobody && std::none_of(scenario.clusters.begin(), scenario.clusters.end(), tolerates_a_loss))
     context.warning(written.by.ok ? written.by.place : written.takes.place,
-                    "'memberReplacement' has no effect on lost disks: with fewer than 3 replicas, one of them costs the quorum");
+                    "'memberReplacement' has no effect on lost disks: with fewer than 3 replicas, one lost disk already breaks the quorum");
 }
 
 void explain_member_replacement(const Document& document, const Scenario& scenario, Context& context) {
@@ -72,7 +73,7 @@ void explain_member_replacement(const Document& document, const Scenario& scenar
   };
   const MemberReplacementDocument written = document.operations ? document.operations->member_replacement : MemberReplacementDocument{};
   if (!written.by.given && !written.takes.given && std::none_of(scenario.clusters.begin(), scenario.clusters.end(), needs_it)) return;
-  if (!written.by.given) context.explain_default("operations.memberReplacement.by", "people", "assumption: no program does it");
+  if (!written.by.given) context.explain_default("operations.memberReplacement.by", "people", "assumption: it is not automated");
   if (const ReplacedBy by = written.by.ok ? *written.by : ReplacedBy::people; !written.takes.given && by != ReplacedBy::nobody)
     context.explain_default("operations.memberReplacement.takes", std::to_string(usual_replacing_time(by) / 1min) + "min", "assumption");
 }
@@ -107,18 +108,19 @@ void resolve_standby(const StandbyDocument& written, Operations& operations, Con
                                .is_lag_given = written.behind.given};
   if (written.moves_after.ok && *written.kind == Standby::Kind::hot) operations.standby->moves_after = *written.moves_after;
   if (*written.kind != Standby::Kind::hot && !operations.backup)
-    context.warning(written.decision.place, "people have nothing to start from in the other region: all data are lost with this one" +
+    context.warning(written.decision.place, "operators have nothing to restore in the other region, because all data is lost with this region" +
                                                 as_hint("; write 'backup: {every: 1h}' beside 'standby'"));
   if (is_cold && operations.backup && operations.backup->place == Backup::Place::same_region)
-    context.warning(written.decision.place, "people have nothing to start from in the other region: backups in the same region are lost with it" +
-                                                as_hint("; write 'place: another-region'"));
+    context.warning(written.decision.place,
+                    "operators have nothing to restore in the other region, because backups in the same region are lost with it" +
+                        as_hint("; write 'place: another-region'"));
 }
 
 cost::Money resolve_downtime_cost(const Written<cost::Money>& written, const Scenario& scenario, Context& context) {
   const Costs& costs = scenario.costs;
   const std::string& currency = written->currency;
   if (scenario.prices && currency != costs.currency && std::ranges::find(costs.exchanges, currency, &cost::Exchange::from) == costs.exchanges.end())
-    context.warning(written.place, "there is no yearly total, because no rate of " + currency + " is known" +
+    context.warning(written.place, "there is no yearly total, because no exchange rate for " + currency + " is known" +
                                        as_hint("; write the cost in " + costs.currency + ", or give costs.exchange." + currency));
   return converted(costs, *written);
 }

@@ -129,18 +129,18 @@ void check_recovery_region(const Written<std::string>& name, const Scenario& sce
   if (!scenario.prices || has_own_sites(scenario) || cost::find_region(*scenario.prices, *name) != nullptr) return;
   const std::vector<std::string> known = cost::regions(*scenario.prices);
   if (!known.empty() && std::find(known.begin(), known.end(), *name) == known.end())
-    context.warning(name.place, "the prices know no region '" + *name + "'" + did_you_mean(*name, known, context));
+    context.warning(name.place, "the price catalogue has no region '" + *name + "'" + did_you_mean(*name, known, context));
 }
 
 void warn_of_hopeful_steps(const OperationsDocument& written, const Scenario& scenario, const Operations& operations, Context& context) {
   if (written.standby && !written.standby->machines.given && *written.standby->kind == Standby::Kind::cold && has_own_sites(scenario))
-    context.warning(written.standby->decision.place, "a cold standby assumes machines within 40 min, as in a cloud" +
-                                                         as_hint("; for your own sites, give that time under 'standby.machines'"));
+    context.warning(written.standby->decision.place, "a cold standby assumes that new machines are ready within 40 min, as in a cloud" +
+                                                         as_hint(". For your own data centres, give that time under 'standby.machines'"));
   if (!operations.backup || !written.backup || !written.backup->takes.ok) return;
   for (const Cluster& cluster : scenario.clusters)
     if (const Duration copy = copy_time(scenario, cluster, operations.backup->every); copy > std::max(least_backup_time, 2 * *written.backup->takes))
       return context.warning(written.backup->takes.place,
-                             fmt::format("a backup of this size takes about {:.0f} s, so more data are lost than this says", seconds(copy)) +
+                             fmt::format("a backup of this size takes about {:.0f} s, so more data is lost than this value suggests", seconds(copy)) +
                                  as_hint("; leave 'takes' out, or give the 'size' that a backup copies"));
 }
 

@@ -90,7 +90,7 @@ std::optional<Component> resolve_component(const ComponentSpec& spec, const Comp
     if (std::none_of(pools.begin(), pools.end(), [&](const NodePool& each) { return each.name == component.node_pool; })) {
       std::vector<std::string> known;
       for (const auto& each : pools) known.push_back(each.name);
-      context.error(written->node_pool.place, "no node pool is called '" + component.node_pool + "'" + did_you_mean(component.node_pool, known, context));
+      context.error(written->node_pool.place, "there is no node pool named '" + component.node_pool + "'" + did_you_mean(component.node_pool, known, context));
     }
   }
   if (written->runs.ok) {
@@ -107,7 +107,7 @@ std::optional<Component> resolve_component(const ComponentSpec& spec, const Comp
     if (spec.single && component.spec.replicas > 1)
       context.error(written->replicas.place, "only one '" + spec.name + "' may work at a time (" + spec.source + ")");
     if (component.spec.runs == Runs::brokers)
-      context.warning(written->replicas.place, "'" + spec.name + "' runs in the brokers' own processes: as often as they do");
+      context.warning(written->replicas.place, "'" + spec.name + "' runs inside the brokers, so it has one replica per broker");
   }
   return component;
 }
@@ -134,7 +134,7 @@ std::vector<Component> resolve_all(const ServiceCatalog& catalog, bool managemen
     for (const Component& component : all) there.insert(component.spec.name);
     const auto lacks = [&](const Component& component) { return !component.of_management && !can_hold(component.spec.needs, there); };
     for (const Component& component : all)
-      if (lacks(component)) context.explain_default(path + "." + component.spec.name, "off", "it needs what is off");
+      if (lacks(component)) context.explain_default(path + "." + component.spec.name, "off", "it needs a component that is off");
     again = std::erase_if(all, lacks) > 0;
   }
   return all;
@@ -180,7 +180,7 @@ void resolve_services(const Document& document, const Catalogs& catalogs, Scenar
     cluster.request = request_of(catalog == nullptr ? Resources{} : catalog->broker_request, written.resources, scenario);
     if (!said.given) return;
     if (catalog == nullptr) {
-      context.error(said.place, "nothing is known of what runs beside the brokers of '" + cluster.profile_name + "'");
+      context.error(said.place, "no components are known for the profile '" + cluster.profile_name + "'");
       return;
     }
     cluster.has_services = true;
@@ -192,8 +192,9 @@ void resolve_services(const Document& document, const Catalogs& catalogs, Scenar
                                      managed, scenario, context);
     for (const Component& component : cluster.components)
       if (component.of_management && !managed.contains(component.spec.managed_as))
-        context.error(said.place,
-                      "'" + component.spec.name + "' is to be the management cluster's, and none that has it manages '" + cluster.name + "'");
+        context.error(said.place, "'" + component.spec.name +
+                                      "' is set to run in a management cluster, but no management cluster with this component manages '" +
+                                      cluster.name + "'");
     cluster.capabilities = capabilities_of(*catalog, false, cluster.components, managed);
     for (const ComponentDocument& one : said.value)
       if (*one.name == "connectors" && one.inbound.ok && !*one.inbound)

@@ -40,16 +40,16 @@ void resolve_regions(const Document& document, Scenario& scenario, Context& cont
       return;
     }
     if (!written.name.ok) continue;
-    if (!seen.insert(*written.name).second) context.error(written.name.place, "the region '" + *written.name + "' is there twice");
+    if (!seen.insert(*written.name).second) context.error(written.name.place, "the region '" + *written.name + "' is listed twice");
     Region region{.name = *written.name, .zones = {}};
     for (const auto& zone : written.zones) {
       if (!zone.name.ok) continue;
       Zone made{.name = region.name + '/' + *zone.name, .racks = {}};
-      if (!seen.insert(made.name).second) context.error(zone.name.place, "the zone '" + made.name + "' is there twice");
+      if (!seen.insert(made.name).second) context.error(zone.name.place, "the zone '" + made.name + "' is listed twice");
       for (const auto& rack : zone.racks) {
         if (!rack.ok) continue;
         made.racks.push_back(made.name + '/' + *rack);
-        if (!seen.insert(made.racks.back()).second) context.error(rack.place, "the rack '" + made.racks.back() + "' is there twice");
+        if (!seen.insert(made.racks.back()).second) context.error(rack.place, "the rack '" + made.racks.back() + "' is listed twice");
       }
       region.zones.push_back(std::move(made));
     }
@@ -76,7 +76,7 @@ std::vector<std::string> match_zones(const PoolDocument& pool, const Topology& t
       for (const auto& region : topology.regions) known.push_back(region.name + "/*");
     }
     const bool is_region = std::any_of(topology.regions.begin(), topology.regions.end(), [&](const Region& region) { return region.name == *pattern; });
-    context.error(pattern.place, "no zone is called '" + *pattern + "'" +
+    context.error(pattern.place, "there is no zone named '" + *pattern + "'" +
                                      (is_region ? "; did you mean '" + *pattern + "/*', all zones of the region?" : did_you_mean(*pattern, known, context)));
   }
   std::vector<std::string> zones;
@@ -98,7 +98,7 @@ void take_limits(const PoolDocument& pool, const DiskType& type, Disk& disk, Con
     if (!given.given) context.explain_default("topology.nodePools." + *pool.name + ".disk." + key, text, "by its size; " + type.source);
     if (given.ok && limit > 0 && *given > limit)
       context.warning(given.place,
-                      "a " + type.name + " of this size has only " + text + "; the figures use your value, and the bill has no price for it");
+                      "a " + type.name + " of this size has only " + text + ". The figures use your value, but the bill does not include its price");
   };
   review(pool.disk.iops, "iops", limits.iops, number_text(std::round(limits.iops)) + "/s");
   review(pool.disk.throughput, "throughput", limits.bytes_per_s, number_text(std::round(limits.bytes_per_s / 1e6)) + "MB/s");
@@ -108,7 +108,7 @@ void warn_of_machine_limits(const PoolDocument& written, const NodePool& pool, C
   if (!pool.disk.is_on_network) return;
   const auto review = [&](const Written<double>& given, double limit, const std::string& text) {
     if (given.ok && limit > 0 && *given > limit)
-      context.warning(given.place, "a machine of type " + pool.type + " sustains only " + text + " to its disks, so more adds nothing");
+      context.warning(given.place, "a machine of type " + pool.type + " sustains only " + text + " to its disks, so a higher value has no effect");
   };
   review(written.disk.iops, pool.machine.disk_iops, number_text(pool.machine.disk_iops) + " IOPS");
   review(written.disk.throughput, pool.machine.disk_bytes_per_s, number_text(std::round(pool.machine.disk_bytes_per_s / 1e6)) + " MB/s");
@@ -116,7 +116,7 @@ void warn_of_machine_limits(const PoolDocument& written, const NodePool& pool, C
 
 void resolve_disk(const PoolDocument& pool, const Catalogs& catalogs, Disk& disk, Context& context) {
   if (pool.disk.size.ok) disk.size_bytes = *pool.disk.size;
-  if (pool.disk.size.ok && disk.size_bytes == 0) context.error(pool.disk.size.place, "a disk of nothing holds no log");
+  if (pool.disk.size.ok && disk.size_bytes == 0) context.error(pool.disk.size.place, "the disk size must be above 0");
   const std::string path = "topology.nodePools." + *pool.name + ".disk.fsync";
   if (pool.disk.type.ok) {
     disk.type = *pool.disk.type;
@@ -128,8 +128,8 @@ void resolve_disk(const PoolDocument& pool, const Catalogs& catalogs, Disk& disk
     } else if (!pool.disk.fsync.given) {
       std::vector<std::string> known;
       for (const auto& type : catalogs.disks) known.push_back(type.name);
-      context.error(pool.disk.type.place,
-                    "no disk type is called '" + disk.type + "'" + did_you_mean(disk.type, known, context) + " An fsync law of its own would do, too");
+      context.error(pool.disk.type.place, "there is no disk type named '" + disk.type + "', and the disk has no 'fsync' distribution of its own" +
+                                              did_you_mean(disk.type, known, context));
     }
   }
   if (pool.disk.lifetime.given && pool.disk.lifetime.ok) disk.lifetime = *pool.disk.lifetime;
@@ -145,9 +145,9 @@ void resolve_disk(const PoolDocument& pool, const Catalogs& catalogs, Disk& disk
 
 void resolve_pools(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context) {
   if (document.topology.pools.ok && document.topology.pools->empty())
-    context.error(document.topology.pools.place, "no node pool; brokers need nodes to run on");
+    context.error(document.topology.pools.place, "there is no node pool, but brokers need nodes to run on");
   if (document.topology.pools->size() > most_pools) {
-    context.error(document.topology.pools.place, "more than 100 node pools; no scenario needs that");
+    context.error(document.topology.pools.place, "a scenario can have at most 100 node pools");
     return;
   }
   const topology::Topology places = places_of(scenario.topology);
@@ -162,7 +162,7 @@ void resolve_pools(const Document& document, const Catalogs& catalogs, Scenario&
     warn_of_machine_limits(written, pool, context);
     if (written.nodes.ok && !pool.zones.empty() && static_cast<std::size_t>(pool.nodes) < pool.zones.size())
       context.warning(written.nodes.place, std::to_string(pool.nodes) + (pool.nodes == 1 ? " node" : " nodes") + " for " +
-                                               std::to_string(pool.zones.size()) + " zones; some zones stay empty");
+                                               std::to_string(pool.zones.size()) + " zones, so some zones stay empty");
     pool.occupied = occupied_zones(pool, places);
     scenario.topology.pools.push_back(std::move(pool));
   }
@@ -212,9 +212,9 @@ void estimate_distances(const Place& place, const Catalogs& catalogs, const Dist
       const Wording warning =
           estimate ? fmt::format("the round trip of {:.0f} ms between {} and {} is {}", 1e3 * seconds(estimate->trip.p50), a, b, estimate->source) +
                          as_hint(". Give a measured one under topology.distances")
-                   : fmt::format("the catalogue '{}' does not know the distance between {} and {}; taken for {}", distances.name, a, b,
+                   : fmt::format("the catalogue '{}' does not know the distance between {} and {}, so the figures assume {}", distances.name, a, b,
                                  text(distances.other_region)) +
-                         as_hint(", say it under topology.distances");
+                         as_hint(". Give it under topology.distances");
       topology.unmeasured_trips.push_back(warning.text);
       context.warning(place, warning);
     }
@@ -241,8 +241,8 @@ void resolve_distances(const Document& document, const Catalogs& catalogs, Scena
   if (found == catalogs.distances.end()) {
     std::vector<std::string> known;
     for (const auto& distances : catalogs.distances) known.push_back(distances.name);
-    context.error(document.catalogs.distances.place,
-                  "no distance catalogue is called '" + scenario.catalogs.distances + "'" + did_you_mean(scenario.catalogs.distances, known, context));
+    context.error(document.catalogs.distances.place, "there is no distance catalogue named '" + scenario.catalogs.distances + "'" +
+                                                         did_you_mean(scenario.catalogs.distances, known, context));
     return;
   }
   topology.same_node = one_way(found->same_node, fixed_share_near);
@@ -256,14 +256,14 @@ void resolve_distances(const Document& document, const Catalogs& catalogs, Scena
     context.explain_default("topology.distances." + pair.a + " - " + pair.b, text(pair.trip), pair.source);
   }
   if (document.topology.distances.size() > most_distances) {
-    context.error(document.topology.regions.place, "more than 1,000 distances; no scenario needs that");
+    context.error(document.topology.regions.place, "a scenario can have at most 1,000 distances");
     return;
   }
   for (const auto& written : document.topology.distances) {
     if (!written.between.ok) continue;
     const auto& ends = *written.between;
     if (ends.size() != 2) {
-      context.error(written.between.place, "a distance lies between two places");
+      context.error(written.between.place, "a distance needs exactly two places");
       continue;
     }
     std::vector<std::string> known = zone_names(topology);
@@ -271,12 +271,12 @@ void resolve_distances(const Document& document, const Catalogs& catalogs, Scena
     bool good = true;
     for (const auto& end : ends)
       if (end.ok && kind_of(topology, *end) == PlaceKind::unknown)
-        good = context.error(end.place, "no region or zone is called '" + *end + "'" + did_you_mean(*end, known, context));
+        good = context.error(end.place, "there is no region or zone named '" + *end + "'" + did_you_mean(*end, known, context));
     if (!good) continue;
     if (*ends[0] == *ends[1])
-      context.error(ends[1].place, "a distance lies between two different places");
+      context.error(ends[1].place, "a distance needs two different places");
     else if (kind_of(topology, *ends[0]) != kind_of(topology, *ends[1]))
-      context.error(ends[1].place, "a distance lies between two regions or between two zones, not between one and the other");
+      context.error(ends[1].place, "a distance must be between two regions or between two zones, not between a region and a zone");
     else if (written.rtt.p50.ok)
       set_between(topology, *ends[0], *ends[1],
                   one_way(to_round_trip(written.rtt, context), kind_of(topology, *ends[0]) == PlaceKind::region ? fixed_share_far : fixed_share_near));

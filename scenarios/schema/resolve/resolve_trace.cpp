@@ -69,7 +69,7 @@ Result<void> choose_scope(const IncidentLog& log, Trace& trace, Scenario& scenar
   }
   const std::size_t elements = names_of(scenario, trace.scope).size();
   if (elements == 1) return {};
-  return fail(Place{log.file, 1, 1}, fmt::format("no column is called 'element', and the scope {} has {} elements. Name the column with {}",
+  return fail(Place{log.file, 1, 1}, fmt::format("there is no column named 'element', and the scope {} has {} elements. Name the column with {}",
                                                  Enum<failure::Scope>::word(trace.scope), elements, name_column));
 }
 
@@ -111,17 +111,17 @@ std::map<std::string, std::string> counterparts(const IncidentLog& log, const Tr
     if (trace.scope == failure::Scope::broker && scenario.clusters.size() == 1 && name.rfind("broker-", 0) == 0)
       name = scenario.clusters[0].name + '/' + name.substr(7);
     if (known.contains(name) || errors.size() >= most_names_told) continue;
-    std::string what = std::string("no ") + Enum<failure::Scope>::word(trace.scope) + " is called '" + record.element.substr(0, 60) + "'";
+    std::string what = std::string("there is no ") + Enum<failure::Scope>::word(trace.scope) + " named '" + record.element.substr(0, 60) + "'";
     const std::string near = nearest(name, names);
     if (!near.empty()) what += "; did you mean '" + near + "'?";
     if (near.empty() && errors.empty() && !names.empty())
-      what += "; expected '" + names.front() + "' and so on, or 'elements: in-order', which takes them as they come";
+      what += "; expected '" + names.front() + "' and so on, or 'elements: in-order', which assigns them in order of appearance";
     errors.push_back({Place{log.file, record.line, 1}, std::move(what)});
   }
   if (trace.elements == Trace::Elements::in_order && next > names.size())
-    errors.push_back({trace.place, "the trace tells of " + std::to_string(next) + " elements, and the scope " +
+    errors.push_back({trace.place, "the trace has " + std::to_string(next) + " elements, and the scope " +
                                        std::string(Enum<failure::Scope>::word(trace.scope)) + " has " + std::to_string(names.size()) +
-                                       "; 'elements: first' passes over the others"});
+                                       "; 'elements: first' skips the others"});
   return to;
 }
 
@@ -151,9 +151,10 @@ void warn_of_replay(const IncidentLog& log, const Trace& trace, Scenario& scenar
   const auto warn = [&](const Wording& what) { scenario.warnings.push_back(worded_error(trace.place, what)); };
   const auto count = [&](const auto& matches) { return static_cast<std::size_t>(std::count_if(trace.faults.begin(), trace.faults.end(), matches)); };
   if (!trace.window && !log.coverage.window)
-    warn(fmt::format("the trace lasts only from its first record to its last, {}. Without the quiet time around them, the downtime per year is too "
-                     "high",
-                     analysis::human_time(seconds(trace.length), 3)) +
+    warn(fmt::format(
+             "the trace lasts only from its first record to its last, {}. Without the fault-free time around them, the downtime per year is too "
+             "high",
+             analysis::human_time(seconds(trace.length), 3)) +
          as_hint(". Say how long the log covers, as in 'window: 1year'"));
   const double replayed_s = scenario.simulation.years * seconds_a_year;
   if (const std::size_t late = count([&](const Trace::Fault& fault) { return seconds(fault.begin) >= replayed_s; }); late > 0 && !trace.rotate)
@@ -164,9 +165,10 @@ void warn_of_replay(const IncidentLog& log, const Trace& trace, Scenario& scenar
   const auto shares_day = [&](const IncidentRecord& record) { return record.lacks_time_of_day && !days.insert(record.start).second; };
   if (std::ranges::any_of(log.records, shares_day))
     warn(
-        "the log has days without times, so faults of different elements on one day are replayed together. If they did not overlap, add their times");
+        "the log has dates without times of day, so faults of different elements on one day are replayed together. If they did not overlap, add "
+        "their times");
   if (const std::size_t instant = count([](const Trace::Fault& fault) { return fault.end == fault.begin; }); instant > 0)
-    warn(fmt::format("records of no length ({}) are replayed as faults that end at once. If nothing failed then, remove them from the log", instant));
+    warn(fmt::format("zero-length records ({}) are replayed as faults that end at once. If nothing failed then, remove them from the log", instant));
 }
 
 // Describes all faults of one cause in the trace as a failure mode with the same mean times, for code that reads only failure modes.
@@ -211,20 +213,23 @@ void resolve_trace(const Written<TraceDocument>& document, Scenario& scenario, C
   trace.is_scope_given = written.scope.given;
   if (!trace.columns.duration_unit.empty() && !seconds_of(trace.columns.duration_unit))
     context.error(written.columns.place,
-                  "durationUnit '" + trace.columns.duration_unit.substr(0, 60) + "' is no unit; expected ms, s, min, h or days");
+                  "durationUnit '" + trace.columns.duration_unit.substr(0, 60) + "' is not a unit; expected ms, s, min, h or days");
   using enum failure::Effect;
   if (trace.scope == failure::Scope::zone_pair || trace.scope == failure::Scope::region_pair)
-    context.error(written.scope.place, "a trace tells of one element a record, not of pairs");
+    context.error(written.scope.place, "each record of a trace describes one element, not a pair");
   if (trace.effect == cut_out || traits(trace.effect).slows || traits(trace.effect).planned || trace.effect == export_stop)
-    context.error(written.effect.place, "a record says from when to when; expected stop, pause, cut, cut-one-way, replace, corrupt or hung-disk");
+    context.error(written.effect.place,
+                  "a trace cannot have this effect, because its records give only a start and an end; expected stop, pause, cut, cut-one-way, "
+                  "replace, corrupt or hung-disk");
   if (const char* why = misplaced(trace.effect, trace.scope)) context.error(written.effect.place, why);
   if (failure::is_cut(trace.effect) && trace.scope == failure::Scope::cluster)
-    context.error(written.effect.place, "a cluster cannot be cut from itself");
+    context.error(written.effect.place, "a link failure cannot hit a whole cluster, because it would separate the cluster from itself");
   if (failure::is_cut(trace.effect) && trace.scope == failure::Scope::pool_in_zone)
-    context.error(written.effect.place, "a pool's nodes have no link of their own to the rest of their zone that could be cut");
+    context.error(written.effect.place, "a link failure cannot hit a pool, because its nodes have no separate link to the rest of their zone");
   if (!trace.columns.time_format.empty() && !is_time_format(trace.columns.time_format))
-    context.error(written.columns.place, "timeFormat '" + trace.columns.time_format.substr(0, 60) +
-                                             "' is none; expected %Y or %y, %m, %d and, if there are any, %H, %M, %S, each once: '%m/%d/%Y %H:%M'");
+    context.error(written.columns.place,
+                  "timeFormat '" + trace.columns.time_format.substr(0, 60) +
+                      "' is not a valid format; expected %Y or %y, %m, %d and, if there are any, %H, %M, %S, each once: '%m/%d/%Y %H:%M'");
   scenario.trace = std::move(trace);
 }
 
@@ -241,7 +246,7 @@ Result<void> read_trace(std::string_view csv, const std::string& file, Scenario&
   if (!records) return fail(std::move(records.error()));
   trace.passed_over = static_cast<std::size_t>(std::count_if(to.begin(), to.end(), [](const auto& each) { return each.second.empty(); }));
   if (records->empty() && errors.empty())
-    errors.push_back({Place{file, 0, 0}, trace.columns.where.empty() ? "no record" : "no record is left by 'where'"});
+    errors.push_back({Place{file, 0, 0}, trace.columns.where.empty() ? "the log has no records" : "no record matches 'where'"});
   if (!errors.empty()) return fail(std::move(errors));
 
   const auto causes = add_faults(*log, joined(*std::move(records)), to, trace);
@@ -250,7 +255,7 @@ Result<void> read_trace(std::string_view csv, const std::string& file, Scenario&
     Place place = scenario.place_of("simulation.years");
     const double days = std::floor(seconds(trace.length) / 864) / 100;
     errors.push_back({place.line > 0 ? place : trace.place,
-                      "the trace is " + number_text(days) + " days long, and a replication " + number_text(scenario.simulation.years * 365.25) + "; shorten simulation.years" +
+                      "the trace is " + number_text(days) + " days long, but a replication lasts " + number_text(scenario.simulation.years * 365.25) + "; shorten simulation.years" +
                           (trace.window || log->coverage.window ? "" : ", or say how long the log covers, as in 'window: 1year' below 'trace:'")});
   }
   const std::size_t elements = names_of(scenario, trace.scope).size();
@@ -262,7 +267,8 @@ Result<void> read_trace(std::string_view csv, const std::string& file, Scenario&
     scenario.explanations.push_back({"faults." + cause, mode_text(scenario.faults.back()), scenario.faults.back().source, Place{}});
   }
   if (trace.passed_over > 0)
-    scenario.warnings.push_back({trace.place, std::to_string(trace.passed_over) + " elements of the trace have no counterpart and are passed over"});
+    scenario.warnings.push_back(
+        {trace.place, std::to_string(trace.passed_over) + " elements of the trace have no counterpart in the scenario and are skipped"});
   if (!errors.empty()) return fail(std::move(errors));
   warn_of_replay(*log, trace, scenario);
   trace.is_read = true;

@@ -70,7 +70,7 @@ class WriterResolver {
     if (occupied_.empty()) return std::nullopt;
     const std::string zone = written.zone.ok ? *written.zone : usual_zone();
     if (std::ranges::count(zones_, zone) == 0) {
-      context_.error(written.zone.place, "no zone is called '" + zone + "'" + did_you_mean(zone, zones_, context_));
+      context_.error(written.zone.place, "there is no zone named '" + zone + "'" + did_you_mean(zone, zones_, context_));
       return std::nullopt;
     }
     if (!written.zone.given) context_.explain_default(path_ + ".zone", zone, "assumption: the first zone of the brokers with the highest priority");

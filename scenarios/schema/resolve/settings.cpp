@@ -70,7 +70,7 @@ void lay_over(Node& root, std::string_view path, const Node& value, const Place&
       at->place = place;
     }
     if (at->kind != Node::Kind::map) {
-      context.error(place, "nothing is called '" + std::string(name.substr(0, 80)) + "' there; lists are addressed by their elements' names");
+      context.error(place, "there is no element named '" + std::string(name.substr(0, 80)) + "' in this list; list elements are addressed by name");
       return;
     }
     at->entries.push_back({std::string(name), place, Node{}});

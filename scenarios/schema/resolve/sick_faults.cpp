@@ -12,12 +12,12 @@ namespace nines::scenarios {
 void resolve_slowness(const ScriptDocument& written, failure::Effect effect, failure::ScriptedFault& fault, Context& context) {
   using enum failure::Effect;
   if (written.extra_delay.given && written.extra_delay.ok) {
-    if (effect != slow && effect != slow_disk) context.error(written.extra_delay.place, "extraDelay belongs to the effects slow and slow-disk");
+    if (effect != slow && effect != slow_disk) context.error(written.extra_delay.place, "extraDelay applies only to the effects slow and slow-disk");
     fault.extra_delay = *written.extra_delay;
   }
   if (!written.loss.given || !written.loss.ok) return;
   if (effect != lossy && effect != slow_cpu)
-    context.error(written.loss.place, "loss belongs to the effects lossy and slow-cpu");
+    context.error(written.loss.place, "loss applies only to the effects lossy and slow-cpu");
   else if (*written.loss <= 0 || *written.loss >= 1)
     context.error(written.loss.place, "expected more than 0 % and less than 100 %");
   fault.loss = *written.loss;

@@ -72,7 +72,7 @@ void warn_of_sites_as_zones(const Node& root, const Scenario& scenario, Context&
     if (sign.empty()) continue;
     context.warning(
         r < written.items.size() ? written.items[r].place : written.place,
-        sign + ", but the catalogue on-prem takes them for halls of one site, which fail together" +
+        sign + ", but the catalogue on-prem treats them as halls of one site, which can fail together" +
             as_hint(". Write the sites as "
                     "'regions: [{name: dc1, zones: [hall]}, {name: dc2, zones: [hall]}]', with the round trips under topology.distances"));
   }

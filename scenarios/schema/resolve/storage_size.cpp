@@ -74,7 +74,7 @@ class StorageSizer {
     size.serves_optimize = !cluster.has_services || first_that(cluster.components, [](const Component& one) { return one.spec.name == "optimize"; }) != nullptr;
     size.is_relational = is_among(*written.kind, relational_databases);
     if (written.kind.ok && !size.is_relational && !is_among(*written.kind, document_stores))
-      context_.warning(written.kind.place, fmt::format("no secondary storage is called '{}', so it counts as Elasticsearch; there are {}, {}",
+      context_.warning(written.kind.place, fmt::format("there is no secondary storage named '{}', so it counts as Elasticsearch; there are {}, {}",
                                                        *written.kind, fmt::join(document_stores, ", "), fmt::join(relational_databases, ", ")));
     if (written.capacity.ok) {
       if (*written.capacity <= 0)

@@ -158,7 +158,7 @@ bool PoolPlaces::use_regions(int count, const Place& place) {
   if (count == regions()) return true;
   const PlaceNames spare = count > regions() ? spare_regions() : PlaceNames();
   if (const int known = regions() + static_cast<int>(spare.size()); known < count)
-    return context_.error(place, fmt::format("{} regions are asked for, and only {} {} known for this cluster. List others under topology.regions",
+    return context_.error(place, fmt::format("you asked for {} regions, but only {} {} known for this cluster. List others under topology.regions",
                                              count, known, known == 1 ? "is" : "are"));
   has_moved_ = true;
   for (auto name = spare.begin(); regions() < count; ++name) used_.push_back({*name, known_zones(*name, used_.front().zones.size())});

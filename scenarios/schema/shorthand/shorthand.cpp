@@ -128,7 +128,7 @@ void set_load(Node& root, const Node& value, const Place& place, Context& contex
   const bool names_other_unit = std::ranges::any_of(std::array{"B/", "bps", "Bps", "bit", "msg", "message", "record"},
                                                     [&](const char* unit) { return value.text.find(unit) != std::string::npos; });
   if (!is_of_bytes && names_other_unit) {
-    context.error(place, "expected bytes a second such as 20MB/s, or a rate such as 5000/s; for messages, multiply their rate by their size");
+    context.error(place, "expected bytes per second such as 20MB/s, or a rate such as 5000/s; for messages, multiply their rate by their size");
     return;
   }
   const char* key = is_of_bytes                           ? "load.throughput"
@@ -189,7 +189,7 @@ void expand_members(Node& cluster, const Catalogs& catalogs, std::vector<ParsedS
   const Node count = members->value;
   if (const Node::Entry* brokers = entry_called(cluster, "brokers")) {
     if (brokers->place.file == members->place.file)
-      context.error(members->place, "either members or brokers");
+      context.error(members->place, "give either 'members' or 'brokers', not both");
     else
       changes.push_back({"members", count, members->place});
     return tree::erase(&cluster, "members");
@@ -222,7 +222,8 @@ void refuse_timeout_of_java(Node& root, const std::vector<ParsedSetting>& change
   for (const ParsedSetting& change : changes)
     if (change.path == "cluster.client.library") library = &change.value;
   if (library != nullptr && library->text == "librdkafka")
-    context.error(timeout->place, "librdkafka leaves a silent broker by another setting; write 'cluster.client.options={socket.timeout.ms: 15s}'");
+    context.error(timeout->place,
+                  "librdkafka uses another setting to leave an unresponsive broker; write 'cluster.client.options={socket.timeout.ms: 15s}'");
 }
 
 Combination apply_in_order(Node& root, const std::vector<ParsedSetting>& changes, const Catalogs* catalogs, Context& context) {

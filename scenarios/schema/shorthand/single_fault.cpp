@@ -53,7 +53,8 @@ Result<std::vector<std::string>> usual_place(const std::string& name, const Scen
   if (needed == 2 || scope == rack || scope == pool_in_zone) names = places_with_nodes(scope, scenario);
   if (names.size() < needed)
     return fail(place, scope == rack ? "this fault hits a rack, and the scenario lists none. Try a fault of a node"
-                                     : fmt::format("this fault lies between two {}s, and the cluster runs in one", scope == zone_pair ? "zone" : "region"));
+                                     : fmt::format("this fault hits the link between two {}s, but the cluster runs in only one",
+                                                   scope == zone_pair ? "zone" : "region"));
   names.resize(needed);
   return names;
 }

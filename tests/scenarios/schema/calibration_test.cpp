@@ -191,10 +191,10 @@ TEST(Calibration, WhatFitsBadlyOrIsOnlyAssumedIsWarnedOf) {
   EXPECT_TRUE(read(zeebe()).warnings.empty());
   EXPECT_TRUE(
       is_warned(read(zeebe(), {{"cluster.load.calibrate.cpu", "[{rate: 100/s, cores: 1}, {rate: 200/s, cores: 3}, {rate: 300/s, cores: 2}]"}}),
-                "off what is fitted on them"));
+                "away from the fitted model"));
   EXPECT_TRUE(
       is_warned(read(etcd("{clients: 1, throughput: 583/s, latency: 1.6ms}, {clients: 1000, throughput: 44341/s, latency: 40ms}")), "Little's law"));
-  EXPECT_TRUE(is_warned(read(etcd(), {{"cluster.partitions", "3"}}), "3 groups share what it used up"));
+  EXPECT_TRUE(is_warned(read(etcd(), {{"cluster.partitions", "3"}}), "3 groups share the resource that it saturated"));
   EXPECT_TRUE(is_warned(read(etcd(), {{"cluster.resources.cpu", "2"}}), "'resources.cpu' has no effect"));
 }
 
@@ -203,8 +203,9 @@ TEST(Calibration, AProfileWhoseCommandsCostNothingIsNoShape) {
   for (ProfileEntry& entry : free.profiles) entry.costs.service = {};
   const auto scenario = read_scenario(zeebe(), "file.yaml", free);
   ASSERT_FALSE(scenario.has_value());
-  EXPECT_EQ(lines(scenario.error()),
-            "14:12: by the profile 'zeebe-8.9' a command costs nothing, so nothing says how the cores divide; write 'service:' instead\n");
+  EXPECT_EQ(
+      lines(scenario.error()),
+      "14:12: in the profile 'zeebe-8.9', a command costs no CPU time, so the measured cores cannot be split into costs. Write 'service:' instead\n");
 }
 
 // Any measurements must lead to a fit or to an error, and fitted costs must be finite numbers.

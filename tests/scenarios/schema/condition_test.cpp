@@ -76,7 +76,7 @@ TEST(Condition, RefusesToCompareWhatIsNotAlikeAtItsColumn) {
   EXPECT_EQ(judged("brokers >= 3 and appends < 10ms"), "1:26: a rate and a time cannot be compared\n");
   EXPECT_EQ(judged("timeout + brokers > 1s"), "1:9: a time and a number cannot be added\n");
   EXPECT_EQ(judged("spread == 3"), "1:8: a text and a number cannot be compared\n");
-  EXPECT_EQ(judged("spread < 'zone'"), "1:8: texts are equal or not; neither is more than the other\n");
+  EXPECT_EQ(judged("spread < 'zone'"), "1:8: texts can only be compared with == and !=\n");
   EXPECT_EQ(judged("downtimeCost > 10 EUR/h"), "1:14: money in USD per time and money in EUR per time cannot be compared\n");
   EXPECT_EQ(judged("brokers"), "1:1: expected a condition here, such as 'brokers >= 3', not a number\n");
   EXPECT_EQ(judged("brokers and replication == 3"), "1:1: expected a condition here, such as 'brokers >= 3', not a number\n");
@@ -85,10 +85,10 @@ TEST(Condition, RefusesToCompareWhatIsNotAlikeAtItsColumn) {
 }
 
 TEST(Condition, NamesTheNearestOfAnUnknownName) {
-  EXPECT_EQ(judged("replicatoin <= 3"), "1:1: no value is called 'replicatoin'; did you mean 'replication'?\n");
-  EXPECT_EQ(judged("3 <= cluster.brokrs"), "1:6: no value is called 'cluster.brokrs'; did you mean 'cluster.brokers'?\n");
-  EXPECT_EQ(judged("sprea == zon"), "1:1: no value is called 'sprea'; did you mean 'spread'?\n");
-  EXPECT_EQ(judged("xyzzy == 3"), "1:1: no value is called 'xyzzy'; 'nines validate --explain' prints all names, and a text needs quotes\n");
+  EXPECT_EQ(judged("replicatoin <= 3"), "1:1: there is no value named 'replicatoin'; did you mean 'replication'?\n");
+  EXPECT_EQ(judged("3 <= cluster.brokrs"), "1:6: there is no value named 'cluster.brokrs'; did you mean 'cluster.brokers'?\n");
+  EXPECT_EQ(judged("sprea == zon"), "1:1: there is no value named 'sprea'; did you mean 'spread'?\n");
+  EXPECT_EQ(judged("xyzzy == 3"), "1:1: there is no value named 'xyzzy'; 'nines validate --explain' prints all names, and a text needs quotes\n");
   EXPECT_EQ(judged("nodes > 1"), "1:1: 'nodes' could be topology.nodePools.brokers.nodes or topology.nodePools.other.nodes; say which\n");
 }
 
@@ -97,14 +97,14 @@ TEST(Condition, RefusesWhatIsNoCondition) {
   EXPECT_EQ(judged("brokers = 3"), "1:9: expected '=='\n");
   EXPECT_EQ(judged("(brokers > 3"), "1:1: a '(' without its ')'\n");
   EXPECT_EQ(judged("brokers > 3)"), "1:12: expected 'and', 'or', a comparison or the end, not ')'\n");
-  EXPECT_EQ(judged("1 < brokers < 9"), "1:13: one comparison after another; join them with 'and'\n");
+  EXPECT_EQ(judged("1 < brokers < 9"), "1:13: comparisons cannot be chained; join them with 'and'\n");
   EXPECT_EQ(judged("brokers > 3 && replication > 1"), "1:13: expected 'and', 'or', a comparison or the end, not '&& replication > 1'\n");
-  EXPECT_EQ(judged("timeout > 3parsecs"), "1:11: '3parsecs' is no number with a known unit\n");
-  EXPECT_EQ(judged("spread == 'zone"), "1:11: a quotation mark without its partner\n");
+  EXPECT_EQ(judged("timeout > 3parsecs"), "1:11: '3parsecs' is not a number with a known unit\n");
+  EXPECT_EQ(judged("spread == 'zone"), "1:11: this quotation mark is never closed\n");
   EXPECT_EQ(judged("and brokers > 3"), "1:1: expected a value before 'and'\n");
   std::string nested(101, '(');
   nested.back() = '1';
-  EXPECT_EQ(judged(nested), "1:52: nested more than 50 levels deep; no condition needs that\n");
+  EXPECT_EQ(judged(nested), "1:52: the condition is nested more than 50 levels deep\n");
   std::string many_nots;
   for (int i = 0; i < 100; ++i) many_nots += "not ";
   EXPECT_NE(judged(many_nots + "brokers > 3").find("nested more than 50"), std::string::npos);

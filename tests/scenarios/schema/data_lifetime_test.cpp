@@ -66,7 +66,7 @@ TEST(DataLifetime, OnlyNodesAndVolumesAreKeptApart) {
   EXPECT_EQ(effect_of(mixed, "node-replacement"), Effect::stop);
   const Scenario shortened = read("lifetime: pod", "", "lifetime: volume").value();
   EXPECT_EQ(effect_of(shortened, "rolling-upgrade"), Effect::planned_empty);
-  EXPECT_THAT(shortened.warnings, testing::Contains(testing::Field(&Error::what, HasSubstr("'two' has another lifetime"))));
+  EXPECT_THAT(shortened.warnings, testing::Contains(testing::Field(&Error::what, HasSubstr("'two' has a different lifetime"))));
 }
 
 }  // namespace nines::scenarios::data_lifetime_test

@@ -27,11 +27,11 @@ TEST(FitOverlay, IsTakenByAScenario) {
   EXPECT_NEAR(seconds(year) / disk.up_time.mean_s(), 2 / (20 - 6 / 8766.0), 1e-3);
   EXPECT_LT(disk.rate_per_year.low, 0.05);
   EXPECT_EQ(disk.duration_factor.low, 1) << "two records do not bound a mean";
-  EXPECT_NE(text.find("# The mean duration is not bounded by so few records"), std::string::npos);
-  EXPECT_EQ(disk.source, "fitted to log.csv: 2 faults of 10 elements in 2 years; without 1 record of no length");
+  EXPECT_NE(text.find("# There are too few records to bound the mean duration"), std::string::npos);
+  EXPECT_EQ(disk.source, "fitted to log.csv: 2 faults of 10 elements in 2 years; excluding 1 record of zero length");
   EXPECT_EQ(scenario->faults[1].name, "trace-fault");
   EXPECT_EQ(scenario->faults[1].duration, Law::fixed(90s));
-  EXPECT_NE(text.find("# outage: 1 record, none of any length"), std::string::npos);
+  EXPECT_NE(text.find("# outage: 1 record, all of zero length"), std::string::npos);
 }
 
 }  // namespace fit_overlay_test

@@ -68,7 +68,7 @@ TEST(IncidentLog, ASingleSystemNeedsNoColumnForTheElement) {
   const std::string text = "start,end\n2024-05-01 08:00,2024-05-01 08:20\n";
   EXPECT_EQ(outages(text), " 1200;");
   EXPECT_EQ(log_of(text).subject, IncidentLog::Subject::one_system);
-  EXPECT_THAT(outages(text, {}, {.elements = 3}), HasSubstr("no column is called 'element'"));
+  EXPECT_THAT(outages(text, {}, {.elements = 3}), HasSubstr("there is no column named 'element'"));
   EXPECT_EQ(outages("Start Time (UTC);End Time (UTC);Host\n01.05.2024 08:00;01.05.2024 08:20;db1\n"), "db1 1200;");
 }
 
@@ -79,7 +79,7 @@ TEST(IncidentLog, TheNameOfAColumnGivesItsUnit) {
   for (const char* row :
        {"durationMs\n2024-05-01,90000", "minutes_down\n2024-05-01,1.5", "seconds\n2024-05-01,9.00E+01", "Downtime [hrs]\n2024-05-01,0.025"})
     EXPECT_EQ(outages(std::string("start,") + row), " 90;") << row;
-  EXPECT_THAT(outages("start,seconds_to_first_ack\n2024-05-01,90"), HasSubstr("no column is called 'end'"));
+  EXPECT_THAT(outages("start,seconds_to_first_ack\n2024-05-01,90"), HasSubstr("there is no column named 'end'"));
   const std::string bare = "start,Down Time\n2024-05-01,3\n";
   EXPECT_THAT(outages(bare), HasSubstr("'--duration-unit min'"));
   IncidentColumns in_minutes;
@@ -175,7 +175,7 @@ TEST(IncidentLog, OpsgenieAndPagerDutyAreReadWithoutAnEnd) {
 TEST(IncidentLog, RowsAboutUptimeAreNoOutages) {
   const std::string head = "Event,Date-Time,Duration\n", up = "Up,2024-05-01 08:07,900h\n", text = head + up + "Down,2024-05-01 08:00,7min\n";
   EXPECT_EQ(outages(text), " 420;");
-  EXPECT_THAT(lines(log_of(text).warnings), HasSubstr("left out: 1 row whose 'Event' is no outage"));
+  EXPECT_THAT(lines(log_of(text).warnings), HasSubstr("left out 1 row whose 'Event' does not mean an outage"));
   EXPECT_EQ(lines(log_of(text, where({{"Event", "Down"}})).warnings), "");
   EXPECT_THAT(lines(log_of(head + up).warnings), HasSubstr("'Event' is 'Up', but every row counts as an outage"));
 }
@@ -250,7 +250,7 @@ TEST(IncidentLog, APodThatChangesItsAddressIsOneElement) {
   EXPECT_EQ(outages(text), "z-0 120;w-0 60;");
   EXPECT_THAT(lines(log_of(text).warnings), HasSubstr("'--where job=zeebe'"));
   EXPECT_EQ(log_of(text, where({{"job", "zeebe"}})).coverage.elements, 1U);
-  EXPECT_THAT(outages(text, where({{"jobs", "zeebe"}})), HasSubstr("no label is called 'jobs'; did you mean 'job'?"));
+  EXPECT_THAT(outages(text, where({{"jobs", "zeebe"}})), HasSubstr("there is no label named 'jobs'; did you mean 'job'?"));
 }
 
 TEST(IncidentLog, ASidecarThatIsUpDoesNotHideTheOutageOfItsPod) {
@@ -275,7 +275,7 @@ TEST(IncidentLog, DowntimeThatMayBeAFlawOfTheMonitoringIsAWarning) {
 
 TEST(IncidentLog, OtherJsonIsRefusedWithItsLine) {
   EXPECT_THAT(outages(two_targets("11", "17")), HasSubstr("2:1: a sample is '7'; expected 1 for up or 0 for down"));
-  EXPECT_THAT(outages(answer(R"({"metric":{},"value":[1,"1"]})")), HasSubstr("save the answer of /api/v1/query_range"));
+  EXPECT_THAT(outages(answer(R"({"metric":{},"value":[1,"1"]})")), HasSubstr("save the response of /api/v1/query_range"));
   EXPECT_THAT(outages(answer("")), HasSubstr("the query found no samples"));
   EXPECT_THAT(outages(R"({"status":"error","errorType":"bad_data","error":"too many points"})"), HasSubstr("an error: too many points"));
   EXPECT_THAT(outages(R"({"message": "Not Found"})"), HasSubstr("this JSON has no list of incidents"));
@@ -347,7 +347,7 @@ TEST(IncidentLog, AReplayWarnsWhereItsDowntimeIsNotTheLogs) {
   const std::string without_window = warnings("log", log + "2024-03-01,2024-03-01,brokers-2\n", "0.25");
   EXPECT_THAT(without_window, HasSubstr("from its first record to its last, 183 days"));
   EXPECT_THAT(without_window, HasSubstr("misses 1 of its 3 faults"));
-  EXPECT_THAT(without_window, HasSubstr("records of no length (1)"));
+  EXPECT_THAT(without_window, HasSubstr("zero-length records (1)"));
   EXPECT_THAT(warnings("{file: log, window: 1year, rotate: true}", log, "0.25"), testing::Not(HasSubstr("trace")));
 }
 

@@ -26,10 +26,10 @@ std::string warnings_of(const Scenario& scenario) {
 }
 
 TEST(Layout, ANumberOfBrokersThatFillsZonesUnevenlyIsWarnedOfWithTheNextOnesThatDoNot) {
-  EXPECT_EQ(
-      warnings_of(sized("camunda-two-regions", 8)),
-      "3 of 8 partitions stop with a single zone that holds too many of their replicas, although the cluster has enough zones; write 'brokers: 6' or "
-      "'brokers: 10' ('nines explain' says what that saves)\n");
+  EXPECT_EQ(warnings_of(sized("camunda-two-regions", 8)),
+            "3 of 8 partitions stop if a single zone fails, because it holds too many of their replicas, although the cluster has enough zones; "
+            "write 'brokers: 6' or "
+            "'brokers: 10' ('nines explain' says what that saves)\n");
   EXPECT_NE(warnings_of(sized("camunda-three-zones", 5)).find("write 'brokers: 3' or 'brokers: 6'"), std::string::npos);
   EXPECT_NE(warnings_of(sized("camunda-three-zones", 7)).find("write 'brokers: 6' or 'brokers: 9'"), std::string::npos);
   EXPECT_EQ(warnings_of(sized("camunda-two-regions", 6)), "");
@@ -45,7 +45,7 @@ TEST(Layout, AZoneAwarePlacementMayWasteZonesToo) {
   const std::vector<Setting> shares{
       {"cluster.profile", "camunda-8.10"},
       {"cluster.placement", "{zoneAware: [{zone: eu-west-2, replicas: 2, priority: 2}, {zone: eu-west-3, replicas: 2, priority: 1}]}"}};
-  EXPECT_NE(warnings_of(sized("camunda-two-regions", 8, shares)).find("partitions stop with a single zone"), std::string::npos);
+  EXPECT_NE(warnings_of(sized("camunda-two-regions", 8, shares)).find("partitions stop if a single zone fails"), std::string::npos);
   EXPECT_EQ(warnings_of(sized("camunda-two-regions", 6, shares)), "");
 }
 
@@ -69,7 +69,7 @@ TEST(Layout, ZonesOfEqualPriorityAreWarnedOfWhereZeebeSurprises) {
                              {{"cluster.profile", profile}, {"cluster.placement", shares}}));
   };
   EXPECT_NE(warnings("camunda-8.10", 3, "1").find("Zeebe puts all preferred leaders into us-east-1/a"), std::string::npos);
-  EXPECT_NE(warnings("camunda-8.10", 5, "5").find("Zeebe uses round robin: 2 of 5 partitions"), std::string::npos);
+  EXPECT_NE(warnings("camunda-8.10", 5, "5").find("Zeebe uses round robin. As a result, 2 of 5 partitions"), std::string::npos);
   EXPECT_EQ(warnings("camunda-8.10", 6, "5"), "");
   EXPECT_EQ(warnings("redpanda-24", 5, "5"), "");
 }

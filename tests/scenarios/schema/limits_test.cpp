@@ -91,11 +91,11 @@ TEST(Limits, MoreNamesThanAnyScenarioNeedsAreRefused) {
   for (int i = 0; i < 101; ++i) pools += "    p" + std::to_string(i) + ": {zones: us-east-1/a, nodes: 1}\n";
   std::string text = three_zones();
   text.replace(text.find(" {brokers: {zones: us-east-1/*, nodes: 3}}\n"), 43, pools);
-  EXPECT_NE(refusal(text).find("more than 100 node pools"), std::string::npos);
+  EXPECT_NE(refusal(text).find("at most 100 node pools"), std::string::npos);
 
   for (int i = 0; i < 101; ++i) clusters += "  c" + std::to_string(i) + ": {profile: etcd-3.5, brokers: 1, replication: 1, load: none}\n";
   text = three_zones();
-  EXPECT_NE(refusal(text.substr(0, text.find("cluster:")) + clusters).find("more than 100 clusters"), std::string::npos);
+  EXPECT_NE(refusal(text.substr(0, text.find("cluster:")) + clusters).find("at most 100 clusters"), std::string::npos);
 }
 
 TEST(Limits, MoreDistancesThanAnyScenarioNeedsAreRefused) {
@@ -103,7 +103,7 @@ TEST(Limits, MoreDistancesThanAnyScenarioNeedsAreRefused) {
   for (int i = 0; i < 1001; ++i) distances += "    - {between: [us-east-1/a, us-east-1/b], rtt: {p50: 1ms}}\n";
   std::string text = three_zones();
   text.insert(text.find("  nodePools"), distances);
-  EXPECT_NE(refusal(text).find("more than 1,000 distances"), std::string::npos);
+  EXPECT_NE(refusal(text).find("at most 1,000 distances"), std::string::npos);
 }
 
 TEST(Limits, ANameOrATextWithoutEndIsRefused) {

@@ -140,10 +140,10 @@ TEST(LogTimes, OneLogHasTheSameOutagesInEveryFormat) {
   EXPECT_EQ(outcome(written(year_2024, ",", short_american), year_2024), "OK");
   EXPECT_EQ(outcome(written(year_2024, ",", day_number('.')), year_2024, with(Dates::day_numbers)), "OK");
   EXPECT_EQ(outcome(written(year_2024, ";", day_number(',')), year_2024, with(Dates::day_numbers)), "OK");
-  EXPECT_EQ(
-      outcome(written(year_2024, ";", day_number(',')), year_2024),
-      "'start' is '45292,0000000000': is this the day 2024-01-01, as spreadsheets number days, or a second? Use '--dates day-numbers' or '--dates "
-      "seconds'");
+  EXPECT_EQ(outcome(written(year_2024, ";", day_number(',')), year_2024),
+            "'start' is '45292,0000000000': is this the day 2024-01-01, as spreadsheets number days, or a number of seconds? Use '--dates "
+            "day-numbers' or '--dates "
+            "seconds'");
 }
 
 // All days of these outages are below 13, so that the log doesn't show which number is the day.
@@ -211,8 +211,8 @@ TEST(LogTimes, ALengthReplacesAMissingEnd) {
 TEST(LogTimes, WhatCouldBeAnotherTimeIsRefused) {
   const auto refusal = [](const std::string& rows) { return outcome("start;end;element\n" + rows, {{0, 1, "a", ""}}); };
   const auto names = [](const std::string& text, const char* cause) { EXPECT_NE(text.find(cause), std::string::npos) << text; };
-  names(refusal("20240105;20240107;a\n"), "is this the day 2024-01-05, or a second? Use '--dates year-first' or '--dates seconds'");
-  names(refusal("2023;2024;a\n"), "a year is no time of an outage");
+  names(refusal("20240105;20240107;a\n"), "is this the day 2024-01-05, or a number of seconds? Use '--dates year-first' or '--dates seconds'");
+  names(refusal("2023;2024;a\n"), "a year alone is not the time of an outage");
   names(refusal("13/01/2024;01/14/2024;a\n"), "'start' is '13/01/2024', with its day first, but 'end' in line 2 is '01/14/2024'");
   names(refusal("03.04.2024;12/31/2024;a\n"), "write all dates in the same way");
   names(refusal("45.296;45.297;a\n"), "decimals or thousands");

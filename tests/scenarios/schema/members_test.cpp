@@ -41,7 +41,7 @@ std::string script(const std::string& entry) { return "script: [{at: 1h, " + ent
 TEST(MembersInAScenario, LearnersRunOnSomeOfTheBrokers) {
   EXPECT_EQ(read(with(etcd, "learners: 1")).value().clusters[0].learners, 1);
   EXPECT_EQ(errors_of(with(etcd, "learners: 2")),
-            "5:68: 'brokers' counts the learners too: with 3 that vote, write 'brokers: 5' and give the node pool as many nodes\n");
+            "5:68: 'brokers' includes the learners. With 3 voters, write 'brokers: 5' and give the node pool as many nodes\n");
   EXPECT_THAT(errors_of("profile: consul-1, brokers: 17, replication: 3, learners: 14"), HasSubstr("voters and learners together, not 17"));
 }
 
@@ -113,14 +113,14 @@ TEST(ScalingInAScript, IsRefusedWhereItCannotWork) {
   EXPECT_THAT(errors_of("profile: zeebe-8.9, brokers: 1, replication: 1, placement: {fixed: [{partition: 1, replicas: [{broker: 0, priority: 1}]}]}", to_six),
               HasSubstr("scaling needs a placement that follows from the number of brokers"));
   EXPECT_THAT(errors_of(with(zeebe, "witness: 1"), to_six), HasSubstr("a cluster with learners or a witness cannot be scaled"));
-  EXPECT_THAT(errors_of(zeebe, script("do: scale, brokers: 2")), HasSubstr("a replication of 3 needs as many brokers"));
+  EXPECT_THAT(errors_of(zeebe, script("do: scale, brokers: 2")), HasSubstr("a replication factor of 3 needs as many brokers"));
   EXPECT_THAT(errors_of("profile: zeebe-8.9, brokers: 9, replication: 9", script("do: scale, brokers: 18")), HasSubstr("scale in fewer steps"));
 }
 
 TEST(ScalingInAScript, WarnsOfWhatItAssumesOrCannotChange) {
-  EXPECT_THAT(warnings_of(zeebe, script("do: scale, brokers: 6")), HasSubstr("the bill counts the brokers that this script adds"));
+  EXPECT_THAT(warnings_of(zeebe, script("do: scale, brokers: 6")), HasSubstr("the bill includes the brokers that this script adds"));
   EXPECT_THAT(warnings_of(zeebe, script("do: scale, brokers: 3")), Not(HasSubstr("that this script adds")));
-  EXPECT_THAT(warnings_of(zeebe, script("do: scale, brokers: 4")), HasSubstr("the cluster has so many brokers already"));
+  EXPECT_THAT(warnings_of(zeebe, script("do: scale, brokers: 4")), HasSubstr("the cluster already has this number of brokers"));
   EXPECT_THAT(warnings_of(zeebe, script("do: scale, brokers: 6, movePartitions: false")),
               HasSubstr("new brokers have no effect unless partitions move"));
   EXPECT_THAT(warnings_of(with(zeebe, "spread: scheduler"), script("do: scale, brokers: 6")), HasSubstr("is assumed to be pinned"));

@@ -307,9 +307,9 @@ TEST(Scenario, AFaultMayWaitForPeopleAndForHands) {
   const Scenario nobody =
       read(three_zones("operations: {coverage: 8x5}\nfaults: {operator-error: off, exporter-stuck: off, common-software: {repair: itself}}\n"));
   ASSERT_EQ(nobody.warnings.size(), 1u);
-  EXPECT_EQ(
-      nobody.warnings[0].what,
-      "'operations.coverage' has no effect on uptime: only a failover, a backup, a standby and faults with 'repair: people' wait for these hours");
+  EXPECT_EQ(nobody.warnings[0].what,
+            "'operations.coverage' has no effect on uptime: only a failover, a backup, a standby and faults with 'repair: people' depend on the "
+            "on-call hours");
 }
 
 TEST(Scenario, ArrivalsMayChangeWithoutTheRate) {
@@ -433,7 +433,8 @@ TEST(Scenario, RegionsThatTheCatalogueDoesNotKnowAreWarnedOf) {
   const Scenario scenario = read(text);
   ASSERT_EQ(scenario.warnings.size(), 1u);
   EXPECT_EQ(scenario.warnings[0].what,
-            "the catalogue 'aws' does not know the distance between us-east-1 and mars; taken for p50 150ms, p99 159ms, max 240ms, say it under "
+            "the catalogue 'aws' does not know the distance between us-east-1 and mars, so the figures assume p50 150ms, p99 159ms, max 240ms. Give "
+            "it under "
             "topology.distances");
 }
 
@@ -484,22 +485,22 @@ TEST(Scenario, WhatIsProbablyNotMeantIsWarnedOf) {
     return scenario.warnings.empty() ? std::string("none") : scenario.warnings[0].what;
   };
   EXPECT_EQ(warning("", ""), "none");
-  EXPECT_EQ(warning("replication: 3", "replication: 2"), "2 replicas tolerate no more failures than 1; an odd number costs less");
-  EXPECT_EQ(warning("brokers: 3\n", "brokers: 6\n"), "6 brokers share 3 nodes; one node's loss takes several");
-  EXPECT_EQ(warning("nodes: 3", "nodes: 2"), "2 nodes for 3 zones; some zones stay empty");
+  EXPECT_EQ(warning("replication: 3", "replication: 2"), "2 replicas tolerate no more failures than 1, which would cost less");
+  EXPECT_EQ(warning("brokers: 3\n", "brokers: 6\n"), "6 brokers share 3 nodes, so one node failure can stop several brokers");
+  EXPECT_EQ(warning("nodes: 3", "nodes: 2"), "2 nodes for 3 zones, so some zones stay empty");
   EXPECT_EQ(warning("  load: {appends: 10/s, size: 1KiB}\n", ""),
-            "no load: elections take a slightly different time in an idle cluster; write 'load: none' if that is meant");
+            "no load is given, and election times differ slightly in an idle cluster. Write 'load: none' if the cluster really is idle");
   EXPECT_EQ(warning("  load: {appends: 10/s, size: 1KiB}\n", "  load: none\n"), "none");
   const std::string shares =
       "  placement: {zoneAware: [{zone: us-east-1/a, replicas: 1, priority: 3}, {zone: us-east-1/b, replicas: 1, priority: 2}, {zone: us-east-1/c, "
       "replicas: 1, priority: 1}]}\n";
-  EXPECT_EQ(warning("", "", shares), "zone-aware placement came with Camunda 8.10; zeebe-8.9 would not place so");
+  EXPECT_EQ(warning("", "", shares), "zone-aware placement was added in Camunda 8.10, so zeebe-8.9 would not place replicas this way");
   EXPECT_EQ(warning("zeebe-8.9", "tikv", shares), "none");
   EXPECT_EQ(warning("", "", "script: [{at: 2years, fault: stop, on: broker-0, for: 1h}]\n"), "this is after the end of the run");
   EXPECT_EQ(
       warning("partitions: 3", "partitions: 1",
               "  placement: {fixed: [{partition: 1, replicas: [{broker: 0, priority: 2}, {broker: 1, priority: 2}, {broker: 2, priority: 1}]}]}\n"),
-      "no primary: the highest priority is there twice");
+      "this partition has no preferred leader, because two replicas share the highest priority");
 }
 
 TEST(Scenario, BrokersOfAZoneAreCountedAsTheyAreSpread) {

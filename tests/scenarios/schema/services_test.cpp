@@ -94,7 +94,7 @@ TEST(ServicesOfAScenario, TheManagementClusterIsAnOwnCluster) {
   EXPECT_TRUE(has(names(world.services.capabilities), "manage-clusters"));
   const auto refused = read("{identityProvider: {runs: management}}");
   ASSERT_FALSE(refused);
-  EXPECT_NE(refused.error()[0].what.find("the management cluster's"), std::string::npos) << refused.error()[0].what;
+  EXPECT_NE(refused.error()[0].what.find("no management cluster with this component"), std::string::npos) << refused.error()[0].what;
 }
 
 TEST(ServicesOfAScenario, WhatMayRunOnceOnlyIsRefusedTwice) {

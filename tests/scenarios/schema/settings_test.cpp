@@ -55,13 +55,14 @@ TEST(Settings, AreExplainedByTheirOwnName) {
 }
 
 TEST(Settings, AreBlamedByTheirOwnName) {
-  EXPECT_EQ(refusal({"cluster.replication", "9"}), "--set cluster.replication=9: error: a replication of 9 needs as many brokers; there are 3\n");
+  EXPECT_EQ(refusal({"cluster.replication", "9"}),
+            "--set cluster.replication=9: error: a replication factor of 9 needs at least as many brokers, but the cluster has 3\n");
   EXPECT_EQ(refusal({"cluster.brokrs", "3"}), "--set cluster.brokrs=3: error: unknown key 'brokrs'; did you mean 'brokers'?\n");
   EXPECT_EQ(refusal({"", "3"}), "--set =3: error: expected path=value, such as cluster.replication=5\n");
   EXPECT_EQ(refusal({"cluster.brokers", ""}), "--set cluster.brokers=: error: the value is empty or not valid YAML\n");
   EXPECT_EQ(refusal({"cluster.brokers", "[1"}), "--set cluster.brokers=[1: error: the value is empty or not valid YAML\n");
   EXPECT_EQ(refusal({"topology.regions.mars.zones", "[a]"}),
-            "--set topology.regions.mars.zones=[a]: error: nothing is called 'mars' there; lists are addressed by their elements' names\n");
+            "--set topology.regions.mars.zones=[a]: error: there is no element named 'mars' in this list; list elements are addressed by name\n");
 }
 
 TEST(Settings, CannotTurnAScenarioThatIsNoneIntoOne) {

@@ -89,27 +89,25 @@ TEST(Trace, ElementsAreZonesOrBrokersAsTheScenarioSays) {
 
 TEST(Trace, ThatDoesNotFitIsRefusedWhereItIsWrong) {
   EXPECT_EQ(outcome("{file: l, scope: node}", "start,end\n0,1\n"),
-            "log.csv 1:1: no column is called 'element', and the scope node has 3 elements. Name the column with 'columns.element: NAME'\n");
+            "log.csv 1:1: there is no column named 'element', and the scope node has 3 elements. Name the column with 'columns.element: NAME'\n");
   EXPECT_EQ(outcome("{file: l, columns: {start: begun}}", two_nodes),
-            "log.csv 1:1: no column is called 'begun'; there are start, end, element, cause\n");
+            "log.csv 1:1: there is no column named 'begun'; there are start, end, element, cause\n");
   EXPECT_EQ(outcome("l", "start,end,element\n5,1,brokers-0\n"), "log.csv 2:1: it ends before it starts\n");
   EXPECT_EQ(outcome("l", "start,end,element\n0,,brokers-0\nx,1,\n"),
             "log.csv 2:1: 'end' is ''; if the outage was still open, say until when it counts: 'columns.openUntil: 2025-12-31'\n3:1: 'start' is 'x'; "
-            "expected seconds, as before\n3:1: 'element' is empty, and "
-            "with it what "
-            "was hit\n");
+            "expected seconds, as before\n3:1: 'element' is empty, so the affected element is unknown\n");
   EXPECT_EQ(
       outcome("l", "start,end,element\n2026-01-01,2026-01-02,brokers-0\n5,6,brokers-0\n"),
       "log.csv 3:1: 'start' is '5'; expected a time such as '2005-06-21 10:54:00', as before\n3:1: 'end' is '6'; expected a time such as '2005-06-21 "
       "10:54:00', as before\n");
-  EXPECT_EQ(outcome("l", "start,end,element\n0,90000,broker-0\n"), "log.csv 2:1: no node is called 'broker-0'; did you mean 'brokers-0'?\n");
+  EXPECT_EQ(outcome("l", "start,end,element\n0,90000,broker-0\n"), "log.csv 2:1: there is no node named 'broker-0'; did you mean 'brokers-0'?\n");
   EXPECT_EQ(outcome("{file: l, elements: in-order}", "start,end,element\n0,1,w\n0,1,x\n0,1,y\n0,90000,z\n"),
-            "file.yaml 14:24: the trace tells of 4 elements, and the scope node has 3; 'elements: first' passes over the others\n");
+            "file.yaml 14:24: the trace has 4 elements, and the scope node has 3; 'elements: first' skips the others\n");
   EXPECT_EQ(outcome("l", "start,end,element\n0,100,brokers-0\n"),
-            "file.yaml 15:21: the trace is 0 days long, and a replication 0.36525; shorten simulation.years, or say how long the log covers, "
+            "file.yaml 15:21: the trace is 0 days long, but a replication lasts 0.36525; shorten simulation.years, or say how long the log covers, "
             "as in 'window: 1year' below 'trace:'\n");
   EXPECT_EQ(outcome("l", "start,end,element\n"), "log.csv 0:0: no record\n");
-  EXPECT_EQ(outcome("{file: l, where: {cause: Flood}}", two_nodes), "log.csv 0:0: no record is left by 'where'\n");
+  EXPECT_EQ(outcome("{file: l, where: {cause: Flood}}", two_nodes), "log.csv 0:0: no record matches 'where'\n");
   EXPECT_EQ(outcome("l", "start,end,element\n7,7,brokers-0\n"), "log.csv 0:0: the trace has no length: it begins and ends at one instant\n");
 }
 

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 1e8/s, size: 1KiB}
-# expect: 14:9: more than a million appends a second for a partition is no load that any disk carries
+# expect: 14:9: the load exceeds a million appends per second per partition, which no disk can sustain

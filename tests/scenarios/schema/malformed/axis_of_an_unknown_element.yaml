@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {topology.regions.mars.zones: [[a]]}}
-# expect: 15:16: this axis does not fit: nothing is called 'mars' there; lists are addressed by their elements' names
+# expect: 15:16: this axis does not fit: there is no element named 'mars' in this list; list elements are addressed by name

@@ -14,4 +14,4 @@ cluster:
     processInstances: 100/s
     calibrate:
       cpu: [{rate: 150/s, cores: 1.25}, {rate: 150/s, cores: 1.3}]
-# expect: 16:12: only one rate, 150/s: a line needs two, far apart; the cores of an idle broker, 'rate: 0/s', are one of them
+# expect: 16:12: only one rate was measured, 150/s. The fit needs two rates that are far apart. An idle broker ('rate: 0/s') can be one of them

@@ -14,4 +14,4 @@ cluster:
     processInstances: 100/s
     calibrate:
       cpu: [{rate: 150/s, cores: 1.78}, {rate: 240/s, cores: 1.25}]
-# expect: 16:12: the cores do not grow with the rate: a command would cost -18 core-ms; measure at rates farther apart, and for longer
+# expect: 16:12: the CPU use does not grow with the rate, so a command would cost -18 core-ms. Measure at rates farther apart, and for longer

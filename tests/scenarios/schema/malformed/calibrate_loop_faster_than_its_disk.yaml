@@ -14,4 +14,4 @@ cluster:
     appends: 100/s
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 2ms, rows: [{clients: 1, throughput: 1000/s, latency: 1ms}, {clients: 1000, throughput: 44341/s}]}
-# expect: 16:93: one client waits 1 ms, less than one fsync and one round trip take together, 2.3 ms; one of them was measured elsewhere
+# expect: 16:93: one client waits 1 ms, which is less than one fsync plus one round trip, 2.3 ms. One of them must come from a different system

@@ -14,4 +14,4 @@ cluster:
     appends: 100/s
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1000, throughput: 0/s}]}
-# expect: 16:112: nothing was answered: such a row says nothing
+# expect: 16:112: the throughput is 0, so this row cannot be used

@@ -14,4 +14,4 @@ cluster:
     appends: 100/s
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1, throughput: 590/s}]}
-# expect: 16:50: every row has one client: what a command costs shows where many wait; measure with so many that throughput grows no more
+# expect: 16:50: every row has one client, but the cost of a command shows only under saturation. Add clients until the throughput stops growing

@@ -14,4 +14,4 @@ cluster:
     appends: 100/s
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 2, throughput: 1166/s}]}
-# expect: 16:50: throughput grows as the clients do, so nothing says what a command costs; measure with more clients
+# expect: 16:50: the throughput still grows in proportion to the clients, so the cost of a command is unknown. Measure with more clients

@@ -14,4 +14,4 @@ cluster:
     appends: 100/s
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 10, throughput: 5000/s}, {clients: 1000, throughput: 44341/s}]}
-# expect: 16:50: no row has one client: what one alone waits is the time that no load changes; measure that too
+# expect: 16:50: no row has exactly one client. Measure that too, because it gives the latency without load

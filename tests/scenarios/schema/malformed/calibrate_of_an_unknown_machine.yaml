@@ -15,4 +15,4 @@ cluster:
     calibrate:
       cpu: [{rate: 150/s, cores: 1.25}, {rate: 240/s, cores: 1.78}]
       type: m6i.xxlarge
-# expect: 17:13: no machine type is called 'm6i.xxlarge'; did you mean 'm6i.xlarge'?
+# expect: 17:13: there is no machine type named 'm6i.xxlarge'; did you mean 'm6i.xlarge'?

@@ -16,4 +16,4 @@ cluster:
     calibrate:
       cpu: [{rate: 150/s, cores: 1.25}, {rate: 240/s, cores: 1.78}]
   nodePool: [fast, slow]
-# expect: 17:12: the cluster's pools have machines of unlike speed; 'type' says on which of them it was measured
+# expect: 17:12: the cluster's pools have machines of different speeds. Use 'type' to say which one was measured

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 clusters: {a: {profile: etcd-3.5, brokers: 3, replication: 3, load: none}}
-# expect: 15:11: either cluster or clusters
+# expect: 15:11: give either 'cluster' or 'clusters', not both

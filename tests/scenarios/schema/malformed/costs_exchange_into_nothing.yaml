@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {exchange: {USD: {rate: 0.92, date: 2026-07-01, source: a bank}}}
-# expect: 15:20: into which currency? Say costs.currency
+# expect: 15:20: an exchange rate needs a target currency; set costs.currency

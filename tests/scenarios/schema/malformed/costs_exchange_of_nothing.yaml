@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {currency: EUR, exchange: {USD: {rate: 0, date: 2026-07-01, source: a bank}}}
-# expect: 15:47: a currency is worth more than nothing
+# expect: 15:47: an exchange rate must be above 0

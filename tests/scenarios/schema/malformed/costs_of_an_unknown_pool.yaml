@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {pools: {broker: {purchase: spot}}}
-# expect: 15:17: no node pool is called 'broker'; did you mean 'brokers'?
+# expect: 15:17: there is no node pool named 'broker'; did you mean 'brokers'?

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {node-loss: {repair: {crew: hardware, crews: 1}}, node-replacement: {repair: {crew: hardware, crews: 2}}}
-# expect: 0:0: 'node-loss' and 'node-replacement' share the crew 'hardware', and one says 1 crews, the other 2
+# expect: 0:0: 'node-loss' and 'node-replacement' share the crew 'hardware', but one gives 1 crews, the other 2

@@ -13,4 +13,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 7:25: a distance lies between two places
+# expect: 7:25: a distance needs exactly two places

@@ -13,4 +13,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 7:37: a distance lies between two regions or between two zones, not between one and the other
+# expect: 7:37: a distance must be between two regions or between two zones, not between a region and a zone

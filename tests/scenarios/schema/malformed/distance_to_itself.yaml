@@ -13,4 +13,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 7:39: a distance lies between two different places
+# expect: 7:39: a distance needs two different places

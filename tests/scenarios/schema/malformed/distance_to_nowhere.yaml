@@ -13,4 +13,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 7:39: no region or zone is called 'us-east-1/d'; did you mean 'us-east-1/a'?
+# expect: 7:39: there is no region or zone named 'us-east-1/d'; did you mean 'us-east-1/a'?

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 6:51: the region 'us-east-1' is there twice
+# expect: 6:51: the region 'us-east-1' is listed twice

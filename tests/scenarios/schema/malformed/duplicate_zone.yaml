@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 6:45: the zone 'us-east-1/a' is there twice
+# expect: 6:45: the zone 'us-east-1/a' is listed twice

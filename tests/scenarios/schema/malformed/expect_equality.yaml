@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 expect: ["uptime.all = 99%"]
-# expect: 15:10: expected one of >=, <=, > and <; equality of a measured number means nothing
+# expect: 15:10: expected one of >=, <=, > and <; a measured value cannot be tested for equality

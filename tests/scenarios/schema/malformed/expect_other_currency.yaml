@@ -15,5 +15,5 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 operations: {downtimeCost: 5000 CHF/h}
 expect: [cost.month <= 700 USD, cost.month <= 700 EUR, cost.downtime <= 700 USD]
-# expect: 17:33: cost.month is in USD, and cannot be compared with EUR; write the amount in USD, or have the bill in EUR with 'costs: {convertTo: EUR}'
+# expect: 17:33: cost.month is in USD, and cannot be compared with EUR; write the amount in USD, or convert the bill to EUR with 'costs: {convertTo: EUR}'
 # expect: 17:56: cost.downtime is in CHF, and cannot be compared with USD; write the amount in CHF

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 expect: [uptime.all >= 199%]
-# expect: 15:10: a fraction lies between 0% and 100%
+# expect: 15:10: a fraction must be between 0% and 100%

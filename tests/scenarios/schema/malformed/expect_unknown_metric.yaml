@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 expect: [uptime.al >= 99%]
-# expect: 15:10: no metric is called 'uptime.al'; did you mean 'uptime.all'?
+# expect: 15:10: there is no metric named 'uptime.al'; did you mean 'uptime.all'?

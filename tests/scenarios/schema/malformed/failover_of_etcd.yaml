@@ -8,4 +8,4 @@ topology:
     members: {zones: [us-east-1/*, us-east-2/*], nodes: 4}
 cluster: {profile: etcd-3.5, brokers: 4, replication: 4, load: none}
 operations: {failover: {detection: 5min}}
-# expect: 10:24: cluster: etcd-3.5 changes its members one at a time, and a failover is simulated for systems that change several at once; leave failover out
+# expect: 10:24: cluster: etcd-3.5 changes its members one at a time, but a failover is only simulated for systems that change several at once. Leave failover out

@@ -12,5 +12,5 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 0/s, size: 0B}
-# expect: 14:9: a load of nothing: write 'load: none'
-# expect: 14:9: an append carries at least one byte
+# expect: 14:9: the load must be above 0. For an idle cluster, write 'load: none'
+# expect: 14:9: an append must be at least one byte long

@@ -13,8 +13,8 @@ cluster:
   replicaton: 5
   load: {appends: 10/s, size: 1KiB}
 expect: [uptime.all >= 99.95]
-# expect: 8:22: no zone is called 'us-east-2/*'; did you mean 'us-east-1/*'?
+# expect: 8:22: there is no zone named 'us-east-2/*'; did you mean 'us-east-1/*'?
 # expect: 8:42: -3 is out of range: expected 1 to 10000
 # expect: 11:12: expected a whole number such as '3', without quotes, not 'three'
 # expect: 13:3: unknown key 'replicaton'; did you mean 'replication'?
-# expect: 15:10: a fraction lies between 0% and 100%
+# expect: 15:10: a fraction must be between 0% and 100%

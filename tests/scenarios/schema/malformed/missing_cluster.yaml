@@ -6,4 +6,4 @@ topology:
   regions: [{name: us-east-1, zones: [a, b, c]}]
   nodePools:
     brokers: {zones: us-east-1/*, nodes: 3, disk: {type: gp3, size: 64Gi}}
-# expect: 2:1: 'cluster' is missing: what is to be simulated
+# expect: 2:1: 'cluster' is missing. It describes what to simulate

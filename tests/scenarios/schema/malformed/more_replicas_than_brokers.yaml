@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 5
   load: {appends: 10/s, size: 1KiB}
-# expect: 13:16: a replication of 5 needs as many brokers; there are 3
+# expect: 13:16: a replication factor of 5 needs at least as many brokers, but the cluster has 3

@@ -7,4 +7,4 @@ topology:
   nodePools:
     brokers: {zones: us-east-1/*, nodes: 3, disk: {type: gp3, size: 64Gi}}
 clusters: {}
-# expect: 9:11: no cluster; at least one is simulated
+# expect: 9:11: 'clusters' is empty, but a scenario needs at least one cluster

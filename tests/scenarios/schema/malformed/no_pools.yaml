@@ -11,4 +11,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 7:14: no node pool; brokers need nodes to run on
+# expect: 7:14: there is no node pool, but brokers need nodes to run on

@@ -18,8 +18,8 @@ cluster:
       - {partition: 1, replicas: [{broker: 0, priority: 2}, {broker: 1, priority: 1}]}
       - {partition: 4, replicas: [{broker: 0, priority: 1}]}
 # expect: 16:5: only 1 of 3 partitions are placed
-# expect: 17:70: broker 0 is there twice
-# expect: 17:96: there is no broker 3; they count from 0 to 2
-# expect: 18:21: partition 1 is there twice
-# expect: 18:34: 2 replicas; the replication is 3
+# expect: 17:70: broker 0 is listed twice
+# expect: 17:96: there is no broker 3; brokers are numbered from 0 to 2
+# expect: 18:21: partition 1 is listed twice
+# expect: 18:34: 2 replicas are listed, but the replication factor is 3
 # expect: 19:21: there are only 3 partitions

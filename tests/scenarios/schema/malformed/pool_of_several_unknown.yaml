@@ -8,4 +8,4 @@ topology:
     steady: {zones: us-east-1/*, nodes: 3}
     spot: {zones: us-east-1/*, nodes: 3}
 cluster: {profile: zeebe-8.9, nodePool: [steady, spots], brokers: 5, partitions: 5, replication: 3, load: none}
-# expect: 10:50: no node pool is called 'spots'; did you mean 'spot'?
+# expect: 10:50: there is no node pool named 'spots'; did you mean 'spot'?

@@ -8,4 +8,4 @@ topology:
     steady: {zones: us-east-1/*, nodes: 3}
     spot: {zones: us-east-1/*, nodes: 3}
 cluster: {profile: zeebe-8.9, nodePool: [steady, spot, steady], brokers: 5, partitions: 5, replication: 3, load: none}
-# expect: 10:56: the node pool 'steady' is there twice
+# expect: 10:56: the node pool 'steady' is listed twice

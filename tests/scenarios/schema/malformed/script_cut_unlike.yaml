@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 script: [{at: 1h, fault: cut, on: [broker-0, us-east-1/a], for: 1h}]
-# expect: 15:35: a cut between two lies between two brokers, two zones or two regions
+# expect: 15:35: a link must connect two brokers, two zones or two regions

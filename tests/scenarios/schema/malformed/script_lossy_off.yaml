@@ -14,4 +14,4 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 faults: {gray-network: off}
 script: [{at: 1h, fault: gray-network, on: brokers-0, for: 1h}]
-# expect: 16:26: 'gray-network' is switched off, and with it how slow or lossy it is
+# expect: 16:26: 'gray-network' is switched off, so its delay or loss is unknown

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 script: [{at: 1h, fault: stop, on: us-east-1/d, for: 1h}]
-# expect: 15:36: nothing is called 'us-east-1/d'; expected a region, a zone 'region/zone', a broker 'broker-0' or 'cluster/0', a node 'pool-0', a pool in a zone 'pool/region/zone', a cluster or 'backbone'
+# expect: 15:36: there is no element named 'us-east-1/d'; expected a region, a zone 'region/zone', a broker 'broker-0' or 'cluster/0', a node 'pool-0', a pool in a zone 'pool/region/zone', a cluster or 'backbone'

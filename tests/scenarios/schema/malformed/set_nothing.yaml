@@ -19,4 +19,4 @@ cluster:
 # expect: 0:0: expected path=value, such as cluster.replication=5
 # expect: 0:0: the value is empty or not valid YAML
 # expect: 0:0: expected a rate such as '0.15/year', '100/s' or '4/month', not a list
-# expect: 0:0: nothing is called 'mars' there; lists are addressed by their elements' names
+# expect: 0:0: there is no element named 'mars' in this list; list elements are addressed by name

@@ -13,4 +13,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 0:0: a replication of 9 needs as many brokers; there are 3
+# expect: 0:0: a replication factor of 9 needs at least as many brokers, but the cluster has 3

@@ -13,5 +13,5 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   flowControl: {writes: {throttling: {resolution: 1ns}}}
-# expect: 8:69: a disk of nothing holds no log
+# expect: 8:69: the disk size must be above 0
 # expect: 15:51: 1ns is out of range: expected 0.1s to 604800s

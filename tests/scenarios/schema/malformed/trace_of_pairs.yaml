@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {trace: {file: log.csv, scope: zone-pair, effect: cut}}
-# expect: 15:40: a trace tells of one element a record, not of pairs
+# expect: 15:40: each record of a trace describes one element, not a pair

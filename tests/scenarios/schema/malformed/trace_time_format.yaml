@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {trace: {file: log.csv, columns: {timeFormat: '%H:%M'}}}
-# expect: 15:42: timeFormat '%H:%M' is none; expected %Y or %y, %m, %d and, if there are any, %H, %M, %S, each once: '%m/%d/%Y %H:%M'
+# expect: 15:42: timeFormat '%H:%M' is not a valid format; expected %Y or %y, %m, %d and, if there are any, %H, %M, %S, each once: '%m/%d/%Y %H:%M'

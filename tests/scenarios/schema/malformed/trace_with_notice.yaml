@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {trace: {file: log.csv, effect: planned-stop}}
-# expect: 15:41: a record says from when to when; expected stop, pause, cut, cut-one-way, replace, corrupt or hung-disk
+# expect: 15:41: a trace cannot have this effect, because its records give only a start and an end; expected stop, pause, cut, cut-one-way, replace, corrupt or hung-disk

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 8:58: no disk type is called 'gp4'; did you mean 'gp3'? An fsync law of its own would do, too
+# expect: 8:58: there is no disk type named 'gp4', and the disk has no 'fsync' distribution of its own; did you mean 'gp3'?

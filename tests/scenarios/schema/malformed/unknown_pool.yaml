@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   nodePool: broker
-# expect: 15:13: no node pool is called 'broker'; did you mean 'brokers'?
+# expect: 15:13: there is no node pool named 'broker'; did you mean 'brokers'?

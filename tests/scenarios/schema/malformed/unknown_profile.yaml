@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 10:12: no profile is called 'zeebe-8.99'; did you mean 'zeebe-8.10'?
+# expect: 10:12: there is no profile named 'zeebe-8.99'; did you mean 'zeebe-8.10'?

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 8:36: no zone is called 'us-east-1/d'; did you mean 'us-east-1/a'?
+# expect: 8:36: there is no zone named 'us-east-1/d'; did you mean 'us-east-1/a'?

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.replication: [1, 3]}, where: replicatoin <= brokers}
-# expect: 15:53: no value is called 'replicatoin'; did you mean 'replication'?
+# expect: 15:53: there is no value named 'replicatoin'; did you mean 'replication'?

@@ -17,7 +17,7 @@ cluster:
       - {zone: us-east-1/a, replicas: 2, priority: 3}
       - {zone: us-east-1/a, replicas: 1, priority: 2}
       - {zone: us-east-1/z, replicas: 1, priority: 1}
-# expect: 16:5: the zones hold 4 replicas together; the replication is 3
+# expect: 16:5: the zones hold 4 replicas in total, but the replication factor is 3
 # expect: 17:39: 2 replicas of a partition need as many brokers; us-east-1/a has 1
-# expect: 18:16: the zone 'us-east-1/a' is there twice
+# expect: 18:16: the zone 'us-east-1/a' is listed twice
 # expect: 19:16: the node pool has no zone 'us-east-1/z'; did you mean 'us-east-1/a'?
