@@ -53,7 +53,7 @@ Result<void> check_matches(const Needs& needs, const Choices& choices) {
   };
   for (const std::string& one : needs.only)
     if (!some([&](const Design& design) { return matches(design, one); })) return fail(Place{}, "no design has " + one.substr(0, 80));
-  if (!some([&](const Design& design) { return is_included(design, needs); })) return fail(Place{}, "--only and --without leave no design");
+  if (!some([&](const Design& design) { return is_included(design, needs); })) return fail(Place{}, "--only and --without exclude every design");
   return {};
 }
 
@@ -61,7 +61,8 @@ Result<void> settle_downtime_cost(Business& business, const Offer& offer) {
   if (business.downtime_cost && business.downtime_cost->currency.empty())
     business.downtime_cost->currency = offer.currency.empty() ? "USD" : offer.currency;
   if (business.downtime_cost || (business.business_hours.empty() && !business.has_maintenance_window)) return {};
-  return fail(Place{}, "business hours and a maintenance window change only the cost of downtime: give that too, such as --downtime-cost 4000EUR");
+  return fail(Place{},
+              "business hours and a maintenance window only affect the cost of downtime. Set that too, for example with --downtime-cost 4000EUR");
 }
 
 std::string money_text(double amount, const std::string& currency) {
@@ -69,7 +70,7 @@ std::string money_text(double amount, const std::string& currency) {
 }
 
 Wording missing_prices(const Needs& needs, const Offer& offer) {
-  if (offer.is_own) return "The machines have no prices, so the cost is missing." + as_hint(" Give them under topology.machines.");
+  if (offer.is_own) return "The machines have no prices, so the cost is missing." + as_hint(" Set them under topology.machines.");
   return "No prices are known for " + needs.region + ", so the cost is missing" +
          (needs.machine.empty() ? " and the machines were chosen by their number of cores." : ".");
 }
@@ -173,13 +174,13 @@ Result<std::unique_ptr<Adviser>> Adviser::for_one_load(const Needs& given, const
   if (!space) return fail(std::move(space.error()));
   const bool is_known = !options.points.empty() && (options.text.empty() || axes_of(options.text) == axes_of(text));
   if (is_known && options.points.size() != space->points())
-    return fail(Place{}, "the result file is of another version of nines or of its catalogues, which knows other designs");
+    return fail(Place{}, "the result file comes from another version of nines or its catalogues, which has different designs");
   if (auto checked = check_matches(needs, *choices); !checked) return fail(std::move(checked.error()));
   KnownDesigns known = is_known ? known_from(options.points, *choices) : KnownDesigns{};
   auto prices = is_known ? std::make_shared<PriceList>(*choices, *space, known.figures)
                          : std::make_shared<PriceList>(*choices, *space, options.jobs, options.interrupted);
   if (!prices->cheapest_valid())
-    return fail(Place{}, "no cluster carries " + load_amount(needs.load(), needs) + ": divide the load among several clusters");
+    return fail(Place{}, "no single cluster sustains " + load_amount(needs.load(), needs) + ". Split the load across several clusters");
   std::unique_ptr<Adviser> adviser(new Adviser(catalogs, std::move(needs), std::move(*offer), std::move(*choices), std::move(text), std::move(*space),
                                                std::move(prices), std::move(known.solutions), options));
   if (options.narrow) return adviser;
@@ -419,28 +420,31 @@ std::vector<Wording> Adviser::missed_by(const Confirmation& found) const {
   const Aim aim = this->aim();
   const auto allowed = [&](std::uint64_t design) { return is_allowed(design); };
   if (choice.figures.healthy < aim.peak_per_s && prices_->find({.per_s = aim.peak_per_s}, allowed, allowed))
-    missed.emplace_back(fmt::format("This design carries {}, and the load needs {} with its margin.", load_amount(choice.figures.healthy, needs_),
-                                    load_amount(aim.peak_per_s, needs_)));
+    missed.emplace_back(fmt::format("This design sustains {}, but the load requires {} including the safety margin.",
+                                    load_amount(choice.figures.healthy, needs_), load_amount(aim.peak_per_s, needs_)));
   else if (choice.figures.healthy < aim.peak_per_s)
-    missed.emplace_back("No design on offer carries " + (aim.peak_per_s > needs_.peak() ? "the load with its margin, " : std::string("peaks of ")) +
+    missed.emplace_back("No available design sustains " +
+                        (aim.peak_per_s > needs_.peak() ? "the load plus the safety margin, which is " : std::string("peaks of ")) +
                         load_amount(aim.peak_per_s, needs_) + ". This one comes closest, with " + load_amount(choice.figures.healthy, needs_) +
-                        ": divide the load among several clusters" +
+                        ". Split the load across several clusters" +
                         as_hint(needs_.start && !needs_.only.empty() ? ", or leave out --only"
                                 : needs_.machine.empty()             ? ""
                                                                      : ", or choose a larger --machine") +
                         ".");
   if (const auto& all = choice.design.installation; all != nullptr && all->is_too_small())
-    missed.emplace_back("No storage on offer is large enough: keep less history, choose another storage, or divide the load among several clusters.");
+    missed.emplace_back(
+        "No available secondary storage is large enough. Keep less history, choose another type of storage, or split the load across several "
+        "clusters.");
   if (!offer_.has_prices)
     missed.emplace_back(missing_prices(needs_, offer_));
   else if (choice.figures.cost > aim.cost)
-    missed.emplace_back("The budget is too small: this design costs " + money_text(choice.figures.cost, offer_.currency) + " a month, not " +
-                        money_text(aim.cost, offer_.currency) + '.');
+    missed.emplace_back("The budget is too small. This design costs " + money_text(choice.figures.cost, offer_.currency) +
+                        " a month, and the budget is " + money_text(aim.cost, offer_.currency) + '.');
   const double up = 1 - choice.down_minutes / minutes_a_year;
   const bool is_down_too_long = up < std::max(aim.uptime, aim.promise);
   if (is_down_too_long)
-    missed.emplace_back("The cluster is expected to be available " + analysis::percent_up(up) + " of the time, not " +
-                        analysis::level_text(std::max(aim.uptime, aim.promise)) + '.' + as_hint(" 'nines explain' shows what takes the rest."));
+    missed.emplace_back("The cluster is expected to be available " + analysis::percent_up(up) + " of the time, but the target is " +
+                        analysis::level_text(std::max(aim.uptime, aim.promise)) + '.' + as_hint(" 'nines explain' shows what causes the downtime."));
   for (const auto& [line, judged] : found.open) {
     const Requirement stated = requirement_of(line, cluster_of(needs_));
     const bool is_on_uptime = stated == Requirement::uptime || stated == Requirement::promise;
@@ -514,7 +518,7 @@ Advice Adviser::advise(Detail detail) {
   if (needs_longer_simulation(advice.choice->index))
     advice.missed.push_back(noted("The simulation is too short to decide" + as_hint(": raise simulation.replications in the scenario") + ".", advice.wordings));
   if (!advice.fits && found.fits)
-    advice.missed.push_back(fmt::format("This design has too little reserve in uptime or capacity{}.",
+    advice.missed.push_back(fmt::format("This design has too little margin in uptime or capacity{}.",
                                         cluster_of(needs_).empty() ? "" : ", for this cluster or for others on its machines"));
   if (found.evaluation.method() == Request::Method::simulate) advice.simulated_years = found.evaluation.report().provenance.years;
   if (detail == Detail::reasons) advice.report = found.evaluation.report();
@@ -526,9 +530,9 @@ Advice Adviser::advise(Detail detail) {
     judge_.stop_if_interrupted();
     advice = std::move(whole);
   } catch (const SearchInterrupted&) {
-    advice.warnings.emplace_back("The work was stopped after this design was chosen. Alternatives, reasons and some warnings are missing.");
+    advice.warnings.emplace_back("The search was stopped after this design was chosen. Alternatives, reasons and some warnings are missing.");
     if (!needs_.start && advice.choice->design.installation == nullptr)
-      advice.warnings.back() += product_of(needs_).words.say(" The cost is that of the {broker}s alone.");
+      advice.warnings.back() += product_of(needs_).words.say(" The cost covers only the {broker}s.");
   }
   add_recovery_warnings(advice);
   shown_ = advice.choice->index;

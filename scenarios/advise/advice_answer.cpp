@@ -42,7 +42,7 @@ namespace {
 
 using analysis::AnswerLine;
 
-// "Take 3 brokers in 3 zones of eu-central-1, with 3 partitions and 3 replicas of each, on 3 machines of type m7g.large."
+// "Run 3 brokers in 3 zones of eu-central-1, with 3 partitions and 3 replicas of each, on 3 machines of type m7g.large."
 std::string recommendation(const Advice& advice) {
   const Design& design = advice.choice->design;
   const std::optional<Start>& start = advice.needs.start;
@@ -50,7 +50,7 @@ std::string recommendation(const Advice& advice) {
                        : start->keeps >= Start::Keeps::brokers ? start->least_nodes
                                                                : std::max(design.brokers, start->least_nodes);
   const std::string cluster = analysis::plain(cluster_of(advice.needs));
-  const char* verb = advice.fits ? "take " : "the closest design has ";
+  const char* verb = advice.fits ? "run " : "the closest design has ";
   std::string words = (cluster.empty() ? analysis::capitalized(verb) : fmt::format("For the cluster {}, {}", cluster, verb)) + words_of(design, advice.needs);
   const Product& product = product_of(advice.needs);
   if (design.partitions > 1) words += ", with " + product.words.partitions(static_cast<std::size_t>(design.partitions));
@@ -58,15 +58,15 @@ std::string recommendation(const Advice& advice) {
     words += (design.partitions > 1 ? " and " : ", with ") + std::to_string(design.copies) + " replicas of " + (design.partitions > 1 ? "each" : "the data");
   words += ", on " + analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine;
   words += advice.needs.least_disk_gib > 0 ? fmt::format(" with disks of {} GiB.", design.disk_gib) : ".";
-  if (is_one_machine(design)) words += " It also runs the storage and all other programs.";
+  if (is_one_machine(design)) words += " It also runs the storage and all other services.";
   if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';
   const int all = machines_of(*advice.choice);
-  return all > machines && !start ? fmt::format("{} In all, it needs {} machines.", words, all) : words;
+  return all > machines && !start ? fmt::format("{} It needs {} machines in total.", words, all) : words;
 }
 
 std::string uptime_words(const Advice& advice) {
   const Needs& needs = advice.needs;
-  if (needs.promise) return analysis::level_text(*needs.promise) + " must hold in 95 of 100 months";
+  if (needs.promise) return analysis::level_text(*needs.promise) + " must be met in 95 of 100 months";
   return analysis::level_text(needs.asked_uptime()) + (needs.uptime ? " availability" : " availability is assumed to be enough");
 }
 
@@ -77,7 +77,7 @@ void add_users(const Advice& advice, std::vector<AnswerLine>& lines) {
   for (const auto& [name, what] :
        {std::pair{"start-process-instance", "start a process"}, {"work-on-user-tasks", "work on a task"}, {"log-in", "log in"}})
     if (const auto up = advice.whole->evaluation->metric(advice.needs.start ? advice.needs.start->index : 0, fmt::format("capability.{}.uptime", name)))
-      words += fmt::format("{}{} {}", words.empty() ? "" : ", ", what, up->value || up->low ? analysis::availability_said(*up) : "(not solved)");
+      words += fmt::format("{}{} {}", words.empty() ? "" : ", ", what, up->value || up->low ? analysis::availability_said(*up) : "(not computed)");
   if (!words.empty()) lines.push_back({"Users can", words + (advice.choice->design.installation == nullptr ? " (whole installation)" : "")});
 }
 
@@ -114,7 +114,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
   answer.lines.push_back({"Target", uptime_words(advice)});
   const analysis::Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy != nullptr && healthy->band_low && *healthy->band_low < healthy->value)
-    answer.lines.push_back({"Margin", load_amount(*healthy->band_low, needs) + " at the low end of the throughput's range"});
+    answer.lines.push_back({"Margin", load_amount(*healthy->band_low, needs) + " at the low end of the estimated throughput"});
 }
 
 // What keeps the other sites from meeting the requirements, if they would otherwise.
@@ -124,7 +124,7 @@ void add_obstacles(const Advice& advice, std::vector<std::string>& alarms) {
     const bool is_unsupported = !site.unsupported.empty() && one.candidate.verdict.missed.empty() && &one != &advice.alternatives.front();
     if (is_unsupported) alarms.push_back(one.title + " would meet them. " + site.unsupported + '.');
     if (site.is_own && site.regions.size() == 2 && !site.has_failover && advice.needs.premises.sites.size() == 2 && !one.objection.empty())
-      alarms.emplace_back("Two sites cannot keep a majority after either fails. Add a third.");
+      alarms.emplace_back("With only two sites, the loss of one can break the quorum. Add a third site.");
   }
 }
 
@@ -147,7 +147,7 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
                         .method = "the cheapest design of each kind that meets the requirements, or most of them",
                         .columns = {{"strategy", "Option", ""},
                                     {"cost", "A month", advice.currency + "/month"},
-                                    {"downtime", "Down a year", "min/year"},
+                                    {"downtime", "Downtime", "min/year"},
                                     {"rto", "RTO of the cluster", "s"},
                                     {"rpo", "RPO", "s"},
                                     {"verdict", "Verdict", ""},
@@ -167,7 +167,7 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
       if (analysis::Cell cell = time(loss); of_clients.value && cell.value > of_clients.value) of_clients = std::move(cell);
     std::string verdict(analysis::key_of(design.verdict.kind));
     std::replace(verdict.begin(), verdict.end(), '_', ' ');
-    if (design.verdict.is_met() && !one->objection.empty()) verdict = "warned of";
+    if (design.verdict.is_met() && !one->objection.empty()) verdict = "has a warning";
     const std::string site = design.design.site.regions.size() == 1 && design.design.site.zones() != 3 && !design.design.site.is_own
                                  ? ", " + analysis::number_of(design.design.site.zones(), "zone", "zones")
                                  : "";
@@ -246,11 +246,11 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
   analysis::add_line(platforms_line(advice), lines);
   if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
   if (figures.cluster.layout == analysis::Subject::Cluster::Layout::pinned)
-    lines.push_back({"Layout", figures.cluster.words.say("pin each {broker} to a zone: a spread constraint is not enough")});
+    lines.push_back({"Layout", figures.cluster.words.say("pin each {broker} to a zone, because a topology spread constraint is not enough")});
   analysis::add_line(analysis::evidence_line(figures), lines);
   analysis::add_line(analysis::extrapolation_line(figures), lines);
   if (!advice.estimated_trips.empty())
-    lines.push_back({"Estimated", "from the distance, not measured: the round trip from " + analysis::listed(advice.estimated_trips)});
+    lines.push_back({"Estimated", "round-trip times are based on distance, not measured: " + analysis::listed(advice.estimated_trips)});
 }
 
 analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
@@ -277,7 +277,7 @@ analysis::Sheet design_sheet(const Advice& advice) {
   const double up = 1 - choice.down_minutes / minutes_a_year;
   return {.key = "design",
           .title = "Recommended design",
-          .method = fmt::format("availability by {}, capacity by the bottleneck law", advice.simulated_years > 0 ? "simulation" : "the exact method"),
+          .method = fmt::format("availability is {}; capacity is that of the bottleneck", advice.simulated_years > 0 ? "simulated" : "computed analytically"),
           .columns = {{"regions", "regions", "1"},
                       {"zones", "zones", "1"},
                       {"brokers", "brokers", "1"},
@@ -331,7 +331,7 @@ AnswerLine backup_line(const Advice& advice) {
   if (operations->backup->place == Backup::Place::same_region) {
     const std::vector<std::string>& regions = figures.cluster.regions;
     place = analysis::plain(analysis::listed(regions)) +
-            with_nouns(regions.size() > 1 ? "; each {region} needs a copy" : "; they are lost with that {region}", {}, figures.places);
+            with_nouns(regions.size() > 1 ? "; each {region} needs a copy" : "; they are lost if that {region} is destroyed", {}, figures.places);
   }
   return {"Backups", fmt::format("every {}, kept for {}, in {}", analysis::exact_time_said(seconds(operations->backup->every)),
                                  analysis::time_said(*retention->kept_s), place)};
@@ -360,7 +360,7 @@ AnswerLine platforms_line(const Advice& advice) {
 }
 
 std::string with_options(const Reason& reason) {
-  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To get it, add" + reason.options + '.'));
+  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To choose it, add" + reason.options + '.'));
 }
 
 std::string advice_title(const Advice& advice) {
@@ -373,7 +373,7 @@ analysis::Book book_of(const Advice& advice) {
   analysis::ShortAnswer& answer = book.answer;
   answer.title = advice_title(advice) + ", from " + analysis::counted(advice.designs, "designs");
   if (!advice.choice) {
-    answer.alarms.emplace_back("No cluster carries this load: divide it among several clusters.");
+    answer.alarms.emplace_back("No single cluster sustains this load. Split it across several clusters.");
     return book;
   }
   const bool fits = advice.fits;
@@ -393,7 +393,7 @@ analysis::Book book_of(const Advice& advice) {
   if (advice.needs.start || !advice.needs.clients.empty()) analysis::add_clients(advice.report.subject, answer);
   add_lines(fits ? advice.reasons : advice.ways_out, answer.lines);
   if (lacks_one_machine(advice)) answer.lines.push_back({"One machine?", no_single_machine});
-  analysis::add_line({"Largest lever", analysis::plain(advice.lever)}, answer.lines);
+  analysis::add_line({"Improvement", analysis::plain(advice.lever)}, answer.lines);
   analysis::add_line({"Main cause", analysis::plain(advice.main_cause)}, answer.lines);
   for (AnswerLine& line : year_lines(advice)) answer.lines.push_back(std::move(line));
   analysis::add_line(reserves_line(advice), answer.lines);
@@ -405,7 +405,7 @@ analysis::Book book_of(const Advice& advice) {
   if (const auto assumed = assumptions_of(advice.needs); !assumed.empty())
     answer.lines.push_back({"Defaults", analysis::plain(analysis::listed(assumed))});
   if (advice.simulated_years > 0)
-    book.notes.push_back(fmt::format("The exact method cannot answer this design, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
+    book.notes.push_back(fmt::format("This design cannot be computed analytically, so it was simulated for {} years.", analysis::said(advice.simulated_years)));
   book.sheets.push_back(design_sheet(advice));
   book.sheets.push_back(fits ? sheet_of("reasons", "Reasons", advice.reasons, advice.currency)
                              : sheet_of("ways_out", "Ways out", advice.ways_out, advice.currency));

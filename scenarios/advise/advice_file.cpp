@@ -20,8 +20,8 @@ namespace {
 std::string left_out(const Advice& advice) {
   const Candidate& choice = advice.choice.value();
   if (choice.design.installation != nullptr) return analysis::listed(left_off_the_bill(choice, advice.needs)) + '.';
-  if (!product_of(advice.needs).counts_instances() || advice.needs.start) return "what 'nines cost THIS-FILE' names at its end.";
-  return "secondary storage, other programs, load balancers, licences, people. 'nines advise --whole' sizes the first three.";
+  if (!product_of(advice.needs).counts_instances() || advice.needs.start) return "the items that 'nines cost THIS-FILE' lists at the end.";
+  return "secondary storage, other services, load balancers, licences and staff. 'nines advise --whole' sizes the first three.";
 }
 
 std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
@@ -32,33 +32,32 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
                                  analysis::scope_said({&words, 1}) + ", found by 'nines advise' among " + analysis::grouped(advice.designs) +
                                  " designs."};
   if (advice.needs.growth)
-    lines.push_back("That is the load in a year. Today it is " + load_said(as_stated(advice.needs)) + growth_said(advice.needs) + '.');
+    lines.push_back("That is the load one year from now. Today it is " + load_said(as_stated(advice.needs)) + growth_said(advice.needs) + '.');
   for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
   for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
   for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);
   for (const Reason& line : business_lines(advice.needs)) lines.push_back(line.subject + ": " + line.words);
   lines.insert(lines.end(),
                {"", "Available: " + (std::isfinite(choice.down_minutes) ? analysis::percent_up(1 - choice.down_minutes / minutes_a_year) + " of the time" : "not known"),
-                "Carried:   " + load_amount(choice.figures.healthy, advice.needs) + words.say(" when all {broker}s run"),
+                "Sustains:  " + load_amount(choice.figures.healthy, advice.needs) + words.say(" when all {broker}s run"),
                 "           " + load_amount(choice.always_carried, advice.needs) +
                     words.say(product_of(advice.needs).is_one_group ? " at least, whichever {broker} leads"
                                                                     : " if one {broker} also leads every {partition} that it has a replica of")});
   if (choice.left.per_s > 0)
     lines.insert(lines.end() - 1, "           " + load_amount(choice.left.per_s, advice.needs) + " without a " + choice.left.lost);
   if (std::isfinite(choice.figures.cost)) lines.push_back("Cost:      " + analysis::money_said(choice.figures.cost, advice.currency) + " a month");
-  lines.insert(lines.end(),
-               {"Not included: " + left_out(advice), "", advice.simulated_years > 0 ? "Answer: nines run THIS-FILE" : "Answer: nines run THIS-FILE --method exact",
-                "Reasons, and what would help: nines explain THIS-FILE", "All values and their sources: nines validate THIS-FILE --explain"});
+  lines.insert(lines.end(), {"Not included: " + left_out(advice), "", advice.simulated_years > 0 ? "Result: nines run THIS-FILE" : "Result: nines run THIS-FILE --method exact",
+                             "Causes and improvements: nines explain THIS-FILE", "All values and their sources: nines validate THIS-FILE --explain"});
   return lines;
 }
 
 // Names the whole hours that `nines explain` computes for the file.
 std::string disk_remark(const Advice& advice) {
   const double hours = std::floor(advice.disk_lasts_s / 3600);
-  if (hours > 24 * 30) return "It holds more than a month of log.";
+  if (hours > 24 * 30) return "The disk holds more than a month of log.";
   const bool is_retained = product_of(advice.needs).backup == BackupContent::retained_log;
   const std::string log = hours < 1 ? "less than an hour" : hours < 2 ? "1 hour" : std::to_string(std::lround(hours)) + " hours";
-  return "It holds " + log + " of log " + (advice.exports ? "without exports." : is_retained ? "at this load." : "without compaction.");
+  return "The disk holds " + log + " of log " + (advice.exports ? "without exports." : is_retained ? "at this load." : "without compaction.");
 }
 
 }  // namespace
@@ -70,7 +69,7 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
   Remarks remarks;
   remarks.head = head_of(advice, offer);
   remarks.nodes = product.words.say("One for each {broker}.");
-  remarks.type = !needs.machine.empty() ? "As asked for." : is_arm(design.machine) ? "It has Arm processors." : "";
+  remarks.type = !needs.machine.empty() ? "As requested." : is_arm(design.machine) ? "It has Arm processors." : "";
   remarks.disk = disk_remark(advice);
   if (design.partitions > 1)
     remarks.partitions = std::to_string(design.partitions / design.brokers) + (design.partitions > design.brokers ? " leaders" : " leader") +
@@ -78,11 +77,11 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
   const auto survives =
       advice.choice->evaluation ? advice.choice->evaluation->metric(needs.start ? needs.start->index : 0, analysis::named::survives_zone) : std::nullopt;
   remarks.copies = survives && survives->value == 1.0 ? "One zone can fail." : design.copies >= 3 ? product.words.say("One {broker} can fail.") : "";
-  remarks.load = product.counts_instances() ? "With one task each, which is assumed: set tasksPerInstance." : "Assumed. Put your own.";
-  remarks.backup = design.backup_every > 0s                            ? "With the time that a backup takes, this keeps the RPO."
+  remarks.load = product.counts_instances() ? "Assumes one task per instance. Set tasksPerInstance." : "Assumed. Use your own value.";
+  remarks.backup = design.backup_every > 0s                            ? "Meets the RPO, including the duration of a backup."
                    : design.site.regions.size() > 1 || needs.lost_data ? ""
-                                                                       : "Assumed. About this much is lost with a region.";
-  remarks.uptime = needs.uptime ? "The load is carried." : "The load is carried. Assumed.";
+                                                                       : "Assumed. Losing the region loses about this much data.";
+  remarks.uptime = needs.uptime ? "The cluster sustains the load." : "The cluster sustains the load. Assumed target.";
   return scenario_text(needs, offer, design, remarks);
 }
 

@@ -48,7 +48,7 @@ Wording zone_warning(const Evaluation& design, std::size_t cluster) {
   const auto survives = design.metric(cluster, analysis::named::survives_zone), outage = design.metric(cluster, zone_outage_metric);
   if (!survives || survives->value != 1.0 || !outage || outage->value <= seconds(longest_zone_outage)) return {};
   return fmt::format("The brokers survive a lost zone, but requests fail for {} ({}).", analysis::time_said(outage->value.value_or(0)), outage->detail) +
-         as_hint(" 'nines explain' says what helps.");
+         as_hint(" 'nines explain' suggests improvements.");
 }
 
 }  // namespace
@@ -155,9 +155,9 @@ void Adviser::add_warnings(Advice& advice) {
   if (!offer_.caveat.empty()) advice.warnings.push_back(offer_.caveat);
   if (advice.whole && !needs_.start && !needs_.business.describes_process()) {
     const auto cost = cost_with_usual_tasks(choice.design);
-    warn("Each process is assumed to have one task. With ten, Camunda's rule of thumb, " +
+    warn("Each process is assumed to have one task. With ten tasks (Camunda's rule of thumb), " +
          (cost ? "the whole installation costs about " + money(*cost) + " a month" : std::string("it needs a much larger cluster")) + "." +
-         as_hint(" Give --tasks or --bpmn."));
+         as_hint(" Set --tasks or --bpmn."));
   }
   if (advice.whole && advice.fits) {
     std::vector<std::string> below;
@@ -178,8 +178,8 @@ void Adviser::add_warnings(Advice& advice) {
   const double low = capacity ? capacity->band_low.value_or(choice.figures.healthy) : choice.figures.healthy;
   const double needed = needs_.peak_per_s ? needs_.peak() : needs_.load();
   if (advice.fits && low < needed * (1 - 1e-9))
-    advice.warnings.push_back(fmt::format("This design has no margin: at the low end of its range it carries {} of the {}.{}", load_amount(low, needs_),
-                                          load_amount(needed, needs_), needs_.no_margin ? "" : " No design on offer has one."));
+    advice.warnings.push_back(fmt::format("This design has no safety margin. At the low end of the estimate, it sustains {} of the required {}.{}",
+                                          load_amount(low, needs_), load_amount(needed, needs_), needs_.no_margin ? "" : " No available design has a margin."));
   for (const Error& warning : design_warnings(choice.evaluation->scenario())) warn(warning.parts().changed(analysis::capitalized) + ".");
 }
 
@@ -193,18 +193,19 @@ void Adviser::add_recovery_warnings(Advice& advice) const {
                                                     ", so the backups stay in the cluster's region and are lost with it.");
   const cost::PriceBook* book = offer_.is_own ? nullptr : find_cloud(*catalogs_, offer_.cloud);
   if (const cost::Region* other = book == nullptr ? nullptr : cost::find_region(*book, site.fallback_site); other != nullptr && other->zones.empty())
-    warnings.push_back(fmt::format("The backups go to {}, which has no zones. Check that you may use it: {} opens some such regions only on request.",
-                                   other->name, offer_.title));
+    warnings.push_back(
+        fmt::format("The backups go to {}, which has no zones. Check that you can use it, because {} enables some of these regions only on request.",
+                    other->name, offer_.title));
   constexpr Duration short_interval = 10min;  // Camunda means backups for an RPO of 15 min or more (camunda-docs, cold-recovery.md).
   if (const Duration every = choice.design.backup_every; every > 0s && every < short_interval)
-    warnings.push_back(fmt::format("Backups suit this RPO poorly: one is due every {}, and the RPO is missed as soon as one fails.",
+    warnings.push_back(fmt::format("Backups are a poor fit for this RPO. They must run every {}, and a single failed backup misses the RPO.",
                                    analysis::exact_time_said(seconds(every))));
   if (!needs_.recovery || !advice.whole || choice.design.installation != nullptr) return;
   if (const auto rto = advice.whole->evaluation->metric(choices_.cluster, analysis::named::rto);
       rto && rto->value > seconds(*needs_.recovery) && advice.fits)
     warnings.push_back(noted(fmt::format("With {} of history, the recovery takes {}.", analysis::exact_time_said(seconds(needs_.business.kept())),
                                          analysis::time_said(rto->value.value_or(0))) +
-                                 as_hint(" To apply the RTO to that, add --whole."),
+                                 as_hint(" To apply the RTO to the history too, add --whole."),
                              advice.wordings));
 }
 

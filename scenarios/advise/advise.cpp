@@ -35,7 +35,7 @@ Result<Advised> advice_for(const AdviceRequest& request) {
     if (!adviser) return fail(adviser.error());
     const Advice advice = (*adviser)->advise();
     if (interrupted()) throw SearchInterrupted{};
-    if (!advice.choice) return fail(Place{}, "no cluster carries this load: divide it among several clusters");
+    if (!advice.choice) return fail(Place{}, "no single cluster sustains this load. Split it across several clusters");
     return Advised{.scenario = advice.scenario, .fits = advice.fits, .book = book_of(advice)};
   } catch (const SearchInterrupted&) {
     return fail(Place{}, "the search was interrupted");

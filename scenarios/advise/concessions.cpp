@@ -192,7 +192,7 @@ std::vector<Concessions> concessions_for(const Candidate& design, const Scenario
       !needs.start && !newer.empty() && std::any_of(design.verdict.obstacles.begin(), design.verdict.obstacles.end(), is_on_arm))
     common.push_back(newer_release(newer));
   if (design.figures.healthy < needs.least_capacity())
-    common.push_back({"no margin", "no margin in the throughput", " --no-margin", 1, [](Needs& changed) { changed.no_margin = true; }});
+    common.push_back({"no margin", "no safety margin on throughput", " --no-margin", 1, [](Needs& changed) { changed.no_margin = true; }});
   bool misses_rpo = false;
   for (const analysis::Expectation& line : design.verdict.missed) {
     if (!needs.start && !is_on_clients_rto(line.metric) && follows_from_another(line, design.verdict.missed)) continue;

@@ -117,7 +117,7 @@ std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
   std::vector<FileKey> keys{{counts_instances ? "processInstances" : "appends", load_value(needs.load(), profile.hours),
                              counts_instances && !business.describes_process() ? remarks.load : ""}};
   if (needs.peak_per_s) keys.push_back({"peak", load_value(needs.peak(), 24)});
-  if (profile.hours < 24) keys.push_back({"busyHours", analysis::shortest(profile.hours), "The load arrives in these hours of a day."});
+  if (profile.hours < 24) keys.push_back({"busyHours", analysis::shortest(profile.hours), "The load arrives within this many hours per day."});
   if (profile.days < 365) keys.push_back({"workingDays", analysis::shortest(profile.days)});
   if (!counts_instances) {
     keys.push_back({"size", size(fmt::format("{}KiB", static_cast<double>(business.entry_bytes) / 1024)), business.payload_bytes ? "" : remarks.load});
@@ -129,7 +129,7 @@ std::vector<FileKey> load_keys(const Needs& needs, const Remarks& remarks) {
     keys.push_back({"recordsPerInstance", rounded(business.process->records), "Counted from the BPMN process."});
     keys.push_back({"appendsPerInstance", rounded(business.process->appends)});
   }
-  keys.push_back({"payload", size("0.5KiB"), business.payload_bytes ? "" : "Assumed. Put your own."});
+  keys.push_back({"payload", size("0.5KiB"), business.payload_bytes ? "" : "Assumed. Use your own value."});
   return keys;
 }
 
@@ -167,7 +167,7 @@ std::vector<FileKey> cluster_keys(const Needs& needs, const Design& design, cons
   if (const ClientPlan plan = client_plan(needs, design.site.regions.size()); !plan.value.empty())
     keys.push_back({"client", plan.value, "Set this for every client."});
   if (needs.log_retention) keys.push_back({"footprint", fmt::format("{{retention: {}}}", duration_value(*needs.log_retention))});
-  if (design.state_bytes > 0) keys.push_back({"state", size_value(design.state_bytes), "Of the running instances in one partition."});
+  if (design.state_bytes > 0) keys.push_back({"state", size_value(design.state_bytes), "The state of the running instances in one partition."});
   if (design.resources.memory_bytes > 0) keys.push_back({"resources", resources_value(design.resources)});
   keys.push_back({.name = "load", .below = load_keys(needs, remarks)});
   return keys;
@@ -223,17 +223,18 @@ std::string backup_value(const Needs& needs, const Design& design) {
 
 const char* remark_on(const Expectation& line, const Remarks& remarks) {
   namespace named = analysis::named;
-  if (is_on_clients_rto(line.metric)) return "The RTO holds for clients too.";
-  const std::array<std::pair<std::string_view, const char*>, 10> all{{{named::regions_outside, "Data stay where operations.dataIn says."},
-                                                                      {named::uptime_all, "Every partition accepts writes."},
-                                                                      {named::demand_met, remarks.uptime.c_str()},
-                                                                      {named::cost_month, remarks.budget.c_str()},
-                                                                      {named::requests_succeeded, "The promise holds for requests too."},
-                                                                      {named::recommended_size, "Of the size that the vendor recommends."},
-                                                                      {named::rto, "After the permanent loss of any one zone or region."},
-                                                                      {zone_outage_metric, "Until clients are served again. Assumed."},
-                                                                      {named::rpo, "The most that such a loss takes."},
-                                                                      {named::backup_interval, "Replicas do not undo a mistake."}}};
+  if (is_on_clients_rto(line.metric)) return "The RTO also applies to clients.";
+  const std::array<std::pair<std::string_view, const char*>, 10> all{
+      {{named::regions_outside, "Data stays in the area that operations.dataIn names."},
+       {named::uptime_all, "Every partition accepts writes."},
+       {named::demand_met, remarks.uptime.c_str()},
+       {named::cost_month, remarks.budget.c_str()},
+       {named::requests_succeeded, "The promise also applies to requests."},
+       {named::recommended_size, "The machines have the size that the vendor recommends."},
+       {named::rto, "After the permanent loss of any one zone or region."},
+       {zone_outage_metric, "Until clients are served again. Assumed."},
+       {named::rpo, "The most data that such a failure may lose."},
+       {named::backup_interval, "Replicas do not undo a mistake."}}};
   const auto found = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.first == line.metric; });
   return found == all.end() ? "" : found->second;
 }
@@ -242,7 +243,7 @@ std::vector<FileKey> operation_keys(const Needs& needs, const Design& design, co
   using enum Site::Fallback;
   const Site& site = design.site;
   std::vector<FileKey> keys{{"platform", needs.has_pods() ? "kubernetes" : Enum<Platform>::word(needs.runs_on())}};
-  if (needs.runs_on() == Platform::openshift) keys.push_back({"reserved", "{cpu: 1, memory: 3Gi}", "Of each node, for OpenShift. Assumed."});
+  if (needs.runs_on() == Platform::openshift) keys.push_back({"reserved", "{cpu: 1, memory: 3Gi}", "Reserved for OpenShift on each node. Assumed."});
   if (!needs.coverage.empty()) keys.push_back({"coverage", needs.coverage});
   if (design.installation != nullptr && design.copies > 2) keys.push_back({"maxUnavailable", "1", "The disruption budget."});
   keys.push_back({"backup", backup_value(needs, design), remarks.backup});
@@ -264,8 +265,8 @@ std::vector<FileKey> cost_keys(const Needs& needs, const Offer& offer, const Des
   if (!offer.has_managed_services && needs.has_pods()) keys.push_back({"kubernetesFee", "false"});
   if (needs.premises.disk_price)
     keys.push_back({"disks", fmt::format("{{{}: {{perGiB: {}}}}}", offer.disk, price_value(*needs.premises.disk_price))});
-  keys.push_back(
-      {"backups", fmt::format("{{kept: {}}}", backups_to_keep(backup_interval_of(needs, design))), "Only a backup from before a mistake undoes it."});
+  keys.push_back({"backups", fmt::format("{{kept: {}}}", backups_to_keep(backup_interval_of(needs, design))),
+                  "Undoing a mistake needs a backup from before it."});
   if (const double share = profile_of(needs).mean_per_s() / needs.load(); share < 0.99)
     keys.push_back({"traffic", fmt::format("{{meanLoad: {}%}}", std::ceil(100 * share)), "The load is not constant."});
   return keys;
@@ -339,7 +340,7 @@ std::string scenario_text(const Needs& needs, const Offer& offer, const Design& 
   page.line("kind: Scenario");
   page.line("metadata:");
   page.line("  name: " + name_part(product_of(needs).words.name) + '-' + offer.region);
-  page.line("  question: \"Does this cluster carry " + rate_text(needs.load()) + " all the time, and how available is it?\"");
+  page.line("  question: \"Does this cluster sustain " + rate_text(needs.load()) + " all the time, and how available is it?\"");
   page.line("");
   write_topology(needs, offer, design, remarks, more, page);
   std::vector<FileKey> cluster = cluster_keys(needs, design, remarks), costs = cost_keys(needs, offer, design);
@@ -350,7 +351,7 @@ std::string scenario_text(const Needs& needs, const Offer& offer, const Design& 
   page.section("operations", operation_keys(needs, design, remarks));
   page.section("costs", costs);
   if (design.replications > 0) {
-    page.line(fmt::format("simulation: {{replications: {}}}", design.replications), "More narrow the intervals, and take longer.");
+    page.line(fmt::format("simulation: {{replications: {}}}", design.replications), "More runs give narrower intervals, but take longer.");
     page.line("");
   }
   page.line("expect:");

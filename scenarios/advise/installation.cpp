@@ -138,18 +138,19 @@ Result<void> check_business(const Needs& needs, const Offer& offer, const Profil
   if (profile.support.storages.empty() && (business.covers_whole() || business.runs_for || business.running || counts_tasks))
     return fail(Place{}, "tasks, running instances, history and the whole installation are sized only for Camunda, not for " + needs.profile);
   if (is_camunda(needs) && ((business.load && business.load->counts_bytes) || (business.peak && business.peak->counts_bytes)))
-    return fail(Place{}, "the load of " + needs.profile + " counts process instances, not bytes; give it as in 200/s");
-  if (business.tasks && business.process) return fail(Place{}, "--bpmn counts the tasks: leave out --tasks");
-  if (business.runs_for && business.running) return fail(Place{}, "--running follows from --duration: give only one of them");
+    return fail(Place{}, "the load of " + needs.profile + " counts process instances, not bytes. Use a rate such as 200/s");
+  if (business.tasks && business.process) return fail(Place{}, "--bpmn already counts the tasks, so leave out --tasks");
+  if (business.runs_for && business.running) return fail(Place{}, "--running is derived from --duration, so use only one of them");
   if (business.optimize_retention && !business.has("optimize")) return fail(Place{}, "--optimize-retention needs --with optimize");
   if (business.storage && !is_listed(profile.support.storages, *business.storage))
     return fail(Place{}, fmt::format("the release {} supports only {} as its storage", needs.profile, analysis::listed(profile.support.storages)));
   if (business.hosting == Hosting::managed && !is_sold_managed(business.storage.value_or(StorageKind::elasticsearch), offer))
-    return fail(Place{}, "prices of a managed storage are known for --storage rdbms on AWS, Azure and Google, and for --storage opensearch on AWS");
+    return fail(Place{},
+                "prices for managed storage are known only for --storage rdbms on AWS, Azure and Google, and for --storage opensearch on AWS");
   if (!offer.is_own && (needs.runs_on() == Platform::bare_metal))
-    return fail(Place{}, "--platform bare-metal needs your own sites and machines: give --sites and --machines, or a file of requirements");
+    return fail(Place{}, "--platform bare-metal needs your own sites and machines. Use --sites and --machines, or a requirements file");
   if (business.busiest_day && business.load && *business.busiest_day < 0.999 * profile_of(needs).per_day)
-    return fail(Place{}, fmt::format("--busiest-day is less than the {} instances of a usual day", analysis::said(profile_of(needs).per_day)));
+    return fail(Place{}, fmt::format("--busiest-day is less than the {} instances of a normal day", analysis::said(profile_of(needs).per_day)));
   return {};
 }
 

@@ -33,8 +33,8 @@ FileKey pool_key(const char* name, const Site& site, int nodes, const std::strin
 std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
   std::vector<FileKey> keys;
   if (!installation.machine.empty())
-    keys.push_back(
-        pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib, "Connectors, Keycloak and the like."));
+    keys.push_back(pool_key("programs", site, installation.nodes, installation.machine, installation.disk, boot_disk_gib,
+                            "Connectors, Keycloak and other services."));
   site.has_small_third = false;  // The third node of a database decides between the two others, like the fifth broker.
   const auto add = [&](const char* name, const std::optional<Store>& store, const Site& where, const char* what) {
     if (store && !store->machine.empty())
@@ -42,7 +42,7 @@ std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
                               fmt::format("{}: {} without replicas.", what, analysis::size_said(store->data_bytes))));
   };
   add("storage", installation.storage, site, "History");
-  add("reports", installation.reports, first_region_of(site), "Elasticsearch for Optimize, only on the bill");
+  add("reports", installation.reports, first_region_of(site), "Elasticsearch for Optimize (priced, but not simulated)");
   return keys;
 }
 
@@ -123,7 +123,7 @@ FileKey history_key(const Store& store, const Needs& needs) {
   if (needs.start || business.busiest_day) key.below.push_back({"instancesPerDay", fmt::format("{:.10g}", profile.per_day)});
   if (const double running = running_instances(business, profile); running > 0)
     key.below.push_back({"running", fmt::format("{:.0f}", std::floor(running))});
-  if (store.hosting == Hosting::managed) key.below.push_back({"disk", fmt::format("{}Gi", store.disk_gib), "Of each node."});
+  if (store.hosting == Hosting::managed) key.below.push_back({"disk", fmt::format("{}Gi", store.disk_gib), "Per node."});
   return key;
 }
 
@@ -134,7 +134,7 @@ std::vector<FileKey> storage_services(const Installation& installation, const Si
   std::vector<FileKey> keys;
   const bool is_managed = store.hosting == Hosting::managed;
   if (is_managed && store.kind == StorageKind::rdbms) {
-    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(vcpus), servers + ", also for log-ins."}, {"postgres-storage", disks}});
+    keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(vcpus), servers + ", also for logins."}, {"postgres-storage", disks}});
     return keys;
   }
   if (is_managed)
@@ -145,7 +145,7 @@ std::vector<FileKey> storage_services(const Installation& installation, const Si
   const int log_in_servers = site.zones() > 1 ? 2 : 1;  // Keycloak stops without its database, so another zone has a standby.
   if (!installation.has_own_database)
     keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(log_in_servers * identity_database_vcpus),
-                              log_in_servers > 1 ? "The database for log-ins, with a standby." : "The database for log-ins."},
+                              log_in_servers > 1 ? "The database for logins, with a standby." : "The database for logins."},
                              {"postgres-storage", std::to_string(log_in_servers * identity_database_gib)}});
   return keys;
 }

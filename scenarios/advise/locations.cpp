@@ -41,7 +41,7 @@ std::string too_few_zones(const Needs& needs, const Offer& offer, const Catalogs
   const cost::Region* near = cloud == nullptr ? nullptr : cost::nearest_region(*cloud, offer.region, static_cast<std::size_t>(needs.least_zones()));
   return offer.region + " has " + there + ", and " + std::to_string(needs.least_zones()) + " are needed. " +
          (near == nullptr ? std::string() : "The nearest region that has them is " + near->name + ". ") + "With --zones " +
-         std::to_string(offer.zones.size()) + " the loss of a zone may stop the cluster";
+         std::to_string(offer.zones.size()) + ", you accept that the loss of a zone may stop the cluster";
 }
 
 // A hot standby is only weighed where it can help, and where the product has one.
@@ -124,7 +124,7 @@ Result<void> settle_area(Needs& needs, const Offer& offer, const cost::PriceBook
   std::string& area = needs.business.data_in;
   if (area.empty()) return {};
   const auto named = area_named(area);
-  if (!named) return fail(Place{}, fmt::format("no cloud has a region in '{:.80}': --data-in needs eu, or a country such as germany or CH", area));
+  if (!named) return fail(Place{}, fmt::format("no cloud has a region in '{:.80}'. --data-in must be eu, or a country such as germany or CH", area));
   area = *named;
   std::vector<std::string> used = needs.regions, inside;
   used.push_back(offer.region);
@@ -135,7 +135,7 @@ Result<void> settle_area(Needs& needs, const Offer& offer, const cost::PriceBook
       return fail(Place{}, fmt::format("{} is not in {}, where {} has {}", name, area, offer.title,
                                        inside.empty() ? "no region" : fmt::format("{}", fmt::join(inside, ", "))));
   if (inside.size() == 1 && (needs.lost_data || needs.recovery))
-    return fail(Place{}, fmt::format("{} has only one region in {}, and all data are lost with it: leave out --rpo and --rto, or "
+    return fail(Place{}, fmt::format("{} has only one region in {}, so the loss of that region destroys all data. Leave out --rpo and --rto, or "
                                      "choose another cloud",
                                      offer.title, area));
   return {};
@@ -181,7 +181,7 @@ std::vector<Site> sites_for(const Needs& needs, const Offer& offer, const Catalo
 
 Result<void> settle_places(Needs& needs, const Offer& offer, const Catalogs& catalogs) {
   if (needs.premises.sites.size() == 1 && (needs.lost_data || needs.recovery))
-    return fail(Place{}, "with one site, all data are lost with it: name a second site, or leave out rpo and rto");
+    return fail(Place{}, "the loss of your only site destroys all data. Add a second site, or leave out rpo and rto");
   const cost::PriceBook* book = find_cloud(catalogs, offer.cloud);
   if (offer.is_own || book == nullptr) return {};
   if (needs.region != offer.region) needs.business.is_named_by_city = true;

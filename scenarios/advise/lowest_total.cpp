@@ -161,7 +161,7 @@ void Adviser::add_break_evens(Advice& advice) {
   const auto lowest = std::ranges::min_element(rivals, {}, &Candidate::total);
   const bool is_higher = lowest != rivals.end() && lowest->total < choice.total && totals_tie(*lowest, choice);
   if (is_higher && is_safer(standing_in_tie(choice, needs_), standing_in_tie(*lowest, needs_))) {
-    advice.break_even = "the total is about the same with " + option_named(listed_rival(*lowest, advice)) + ", but that is less safe";
+    advice.break_even = "the total cost is about the same with " + option_named(listed_rival(*lowest, advice)) + ", but that option is less safe";
     return;
   }
   std::vector<analysis::CostLine> lines(rivals.size());

@@ -55,15 +55,15 @@ void add_assumed_places(const Needs& needs, std::vector<std::string>& all) {
     const std::vector<Premises::Machine>& machines = needs.premises.machines;
     if (!needs.lost_data) all.emplace_back("a daily backup");
     if (std::any_of(machines.begin(), machines.end(), [](const Premises::Machine& one) { return !one.has_speed; }))
-      all.emplace_back("processors of about 2019");
-    all.emplace_back(needs.premises.disk_price ? "fast SSDs" : "fast SSDs that are part of the machines' prices");
-    all.emplace_back("a host and disks of its own for each machine (no shared hosts, no SAN)");
-    if (needs.premises.sites.size() > 1) all.emplace_back("no redundant lines between the sites");
-    all.emplace_back("typical prices for load balancers, backups and lines");
-    all.emplace_back("typical failure rates of own data centres");
+      all.emplace_back("processors from about 2019");
+    all.emplace_back(needs.premises.disk_price ? "fast SSDs" : "fast SSDs that are included in the machine prices");
+    all.emplace_back("a dedicated host and dedicated disks for each machine (no shared hosts, no SAN)");
+    if (needs.premises.sites.size() > 1) all.emplace_back("no redundant network links between the sites");
+    all.emplace_back("typical prices for load balancers, backups and network links");
+    all.emplace_back("typical on-premises failure rates");
     return;
   }
-  all.emplace_back(needs.allows_more_regions() ? "regions joined by peering" : "one region");
+  all.emplace_back(needs.allows_more_regions() ? "regions connected by peering" : "one region");
   if (!needs.lost_data) all.emplace_back(needs.business.data_in.empty() ? "a daily backup in another region" : "a daily backup");
 }
 
@@ -71,8 +71,8 @@ void add_assumed_process(const Needs& needs, std::vector<std::string>& all) {
   const Business& business = needs.business;
   if (business.process) all.insert(all.end(), business.process->assumptions.begin(), business.process->assumptions.end());
   const LoadProfile profile = profile_of(needs);
-  if (!business.working_days && profile.days == Business::usual_working_days) all.push_back(fmt::format("{} working days a year", profile.days));
-  if (!business.busy_hours && profile.hours < 24) all.push_back(fmt::format("{} busy hours a day", profile.hours));
+  if (!business.working_days && profile.days == Business::usual_working_days) all.push_back(fmt::format("{} working days per year", profile.days));
+  if (!business.busy_hours && profile.hours < 24) all.push_back(fmt::format("{} busy hours per day", profile.hours));
   if (business.tasks) all.emplace_back("no child instances");
   if (business.covers_whole() && !business.retention) all.emplace_back("30 days of history");
   if (business.covers_whole() && !business.runs_for && !business.running) all.emplace_back("1 GiB of state in each partition");
@@ -90,7 +90,7 @@ std::string newer_release_said(const Needs& needs) {
 
 std::vector<std::string> assumptions_of(const Needs& needs) {
   std::vector<std::string> all;
-  if (!needs.per_s && !needs.peak_per_s) all.push_back(load_amount(Needs::usual_load, needs) + " of load");
+  if (!needs.per_s && !needs.peak_per_s) all.push_back("a load of " + load_amount(Needs::usual_load, needs));
   if (!needs.uptime && !needs.promise) all.push_back(analysis::shortest(100 * Needs::usual_uptime) + " % availability");
   const Product& product = product_of(needs);
   if (!needs.zones && !needs.has_own_sites())
@@ -99,8 +99,8 @@ std::vector<std::string> assumptions_of(const Needs& needs) {
   if (std::string release = newer_release_said(needs); !release.empty()) all.push_back(std::move(release));
   add_assumed_places(needs, all);
   if (!needs.platform) all.emplace_back("Kubernetes");
-  if (needs.clients.empty() && !needs.has_own_sites()) all.emplace_back("clients inside the region");
-  if (needs.coverage.empty()) all.emplace_back("people on call around the clock");
+  if (needs.clients.empty() && !needs.has_own_sites()) all.emplace_back("clients in the same region");
+  if (needs.coverage.empty()) all.emplace_back("24x7 on-call staff");
   if (product.counts_instances())
     add_assumed_process(needs, all);
   else if (!needs.business.payload_bytes)

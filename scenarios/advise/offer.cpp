@@ -25,12 +25,13 @@ struct Cloud {
   const char* caveat = "";
 };
 // Round trips between the regions of Google and of Hetzner are estimated from their coordinates. Within a region, those of AWS are close enough.
-constexpr std::array<Cloud, 4> clouds{{{"aws", "AWS", "gp3", "aws"},
-                                       {"azure", "Azure", "premium-ssd-v2", "azure"},
-                                       {"gcp", "Google Cloud", "pd-ssd", "aws"},
-                                       {"hetzner", "Hetzner", "volume", "aws", false,
-                                        "Hetzner's prices are those of 2024 or assumed, and it raised them in April 2026. Its failure rates are "
-                                        "assumed to be those of the large clouds."}}};
+constexpr std::array<Cloud, 4> clouds{
+    {{"aws", "AWS", "gp3", "aws"},
+     {"azure", "Azure", "premium-ssd-v2", "azure"},
+     {"gcp", "Google Cloud", "pd-ssd", "aws"},
+     {"hetzner", "Hetzner", "volume", "aws", false,
+      "Hetzner's prices date from 2024 or are assumed, and Hetzner raised them in April 2026. Its failure rates are "
+      "assumed to match those of the large clouds."}}};
 
 const Cloud* cloud_named(std::string_view name) {
   const auto found = std::find_if(clouds.begin(), clouds.end(), [&](const Cloud& cloud) { return name == cloud.name; });
@@ -173,7 +174,7 @@ Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, cons
 Result<Offer> offer_of(const Catalogs& catalogs, const Needs& needs) {
   if (auto checked = check_premises(needs.premises); !checked) return fail(std::move(checked.error()));
   if (needs.has_own_sites() && (!needs.cloud.empty() || !needs.region.empty() || !needs.regions.empty() || !needs.business.data_in.empty()))
-    return fail(Place{}, "'sites' are your own: leave out cloud, region, regions and data-in");
+    return fail(Place{}, "'sites' describes your own data centres, so leave out cloud, region, regions and data-in");
   auto offer = needs.has_own_sites()                           ? own_offer(needs.premises)
                : needs.start && !needs.start->machines.empty() ? scenario_offer(catalogs, needs)
                                                                : offer_of(catalogs, needs.cloud, needs.region);
@@ -184,12 +185,12 @@ Result<Offer> offer_of(const Catalogs& catalogs, const Needs& needs) {
   std::string currency = offer->currency;
   for (const std::string& wanted : {of_downtime, of_budget, needs.business.currency})  // The last one decides.
     if (!wanted.empty()) currency = wanted;
-  if (!of_budget.empty() && of_budget != currency) return fail(Place{}, "the budget is in " + of_budget + ", and --currency says " + currency);
+  if (!of_budget.empty() && of_budget != currency) return fail(Place{}, "the budget is in " + of_budget + ", but --currency is " + currency);
   std::vector<std::string> known{"EUR"};
   for (const cost::Exchange& rate : catalogs.rates) known.push_back(rate.to);
   for (const std::string& used : {currency, of_downtime.empty() ? currency : of_downtime})
     if (!contains(known, used) && (used != offer->currency || needs.has_own_sites()))
-      return fail(Place{}, fmt::format("no exchange rate is known for {:.20}; there are {}", used, fmt::join(known, ", ")));
+      return fail(Place{}, fmt::format("no exchange rate is known for {:.20}. The known currencies are {}", used, fmt::join(known, ", ")));
   offer->currency = currency;
   return offer;
 }

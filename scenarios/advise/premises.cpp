@@ -41,7 +41,7 @@ struct Table<SiteRequirement> {
   static Fields<SiteRequirement> fields() {
     static constexpr Field<SiteRequirement> all[]{
         optional_field<Integer<1, 9>, &SiteRequirement::halls>("halls", "Rooms with their own power and cooling. Default: 1."),
-        optional_field<Flag, &SiteRequirement::small>("small", "The site takes only one broker."),
+        optional_field<Flag, &SiteRequirement::small>("small", "The site hosts only one broker."),
     };
     return all;
   }
@@ -53,7 +53,7 @@ struct Table<TripRequirement> {
   static Fields<TripRequirement> fields() {
     static constexpr Field<TripRequirement> all[]{
         required<List<Sited<Name>, 2>, &TripRequirement::between>("between", "Two sites, such as [berlin, hamburg]."),
-        required<RoundTripTime, &TripRequirement::rtt>("rtt", "The usual round-trip time, such as 6ms."),
+        required<RoundTripTime, &TripRequirement::rtt>("rtt", "The typical round-trip time, such as 6ms."),
     };
     return all;
   }
@@ -128,7 +128,7 @@ Errors read_round_trips(const Node& node, Premises& premises) {
     for (const TripRequirement& one : written) {
       const auto& ends = *one.between;
       if (ends.size() != 2 || *ends[0] == *ends[1])
-        context.error(one.between.place, "a round trip lies between two different sites");
+        context.error(one.between.place, "a round trip must be between two different sites");
       else if (premises.round_trip(*ends[0], *ends[1]))
         context.error(one.between.place, "this round trip is given twice");
       premises.trips.push_back({*ends[0], *ends[1], *one.rtt, one.between.place});
@@ -164,7 +164,7 @@ Errors read_disk_price(const Node& node, Premises& premises) {
 Result<void> check_premises(const Premises& premises) {
   if (premises.sites.empty()) {
     if (premises.machines.empty() && premises.trips.empty() && !premises.disk_price) return {};
-    return fail(Place{}, "machines, round trips and the price of disks describe your own sites, but 'sites' is missing");
+    return fail(Place{}, "machines, round trips and the disk price describe your own sites, but 'sites' is missing");
   }
   Errors errors;
   if (premises.machines.empty())
@@ -181,7 +181,7 @@ Result<void> check_premises(const Premises& premises) {
       if (!premises.round_trip(names[a], names[b]))
         errors.push_back(
             {premises.trips.empty() ? Place{} : premises.trips.back().place,
-             fmt::format("a round trip is missing. Under 'round-trips', add {{between: [{}, {}], rtt: 5ms}} with your own time", names[a], names[b])});
+             fmt::format("a round trip is missing. Under 'round-trips', add {{between: [{}, {}], rtt: 5ms}} with your own round-trip time", names[a], names[b])});
   if (!errors.empty()) return fail(std::move(errors));
   return {};
 }

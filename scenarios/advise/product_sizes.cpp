@@ -27,8 +27,8 @@ std::optional<Reason> vendor_line(const Candidate& choice, const Cluster& cluste
   const bool is_met = share_of_recommended_size(scenario, cluster) == 1.0;
   const Product& product = product_of(needs);
   const bool could_be_smaller = needs.machine.empty() && choice.figures.healthy >= needs.least_capacity();
-  const char* remark = !is_met ? "; these have less" : could_be_smaller ? "; to try a smaller type, name it with --machine" : "";
-  return Reason{"Machines", fmt::format("{}{} {}{}{}", product.words.name, product.are_sizes_assumed ? " is assumed to need" : "'s guide asks for",
+  const char* remark = !is_met ? "; these machines have less" : could_be_smaller ? "; to try a smaller type, name it with --machine" : "";
+  return Reason{"Machines", fmt::format("{}{} {}{}{}", product.words.name, product.are_sizes_assumed ? " is assumed to need" : "'s guide recommends",
                                         analysis::listed(parts), product.sizes.size() > 1 ? " at this load" : "", remark)};
 }
 
@@ -38,8 +38,8 @@ std::optional<Reason> retention_line(const Design& design, const Cluster& cluste
   std::string words = fmt::format("{} GiB each, for {} of {}: {} before replicas", analysis::said(design.disk_gib), analysis::exact_time_said(kept_s),
                                   load_words(needs), analysis::size_said(bytes));
   if (design.brokers > design.copies && bytes > most_disk_gib * 0x1p30)
-    words += product_of(needs).words.say(fmt::format("; a disk has at most {} TiB here, so that takes more {{broker}}s", most_disk_gib / 1024));
-  return Reason{"Disks", needs.log_retention ? words : words + "; --retention changes that time"};
+    words += product_of(needs).words.say(fmt::format("; disks are limited to {} TiB here, so this requires more {{broker}}s", most_disk_gib / 1024));
+  return Reason{"Disks", needs.log_retention ? words : words + "; use --retention to change this period"};
 }
 
 }  // namespace
@@ -72,11 +72,9 @@ std::vector<Reason> product_lines(const Candidate& choice, const Needs& needs) {
     if (line) lines.push_back(*line);
   const Product& product = product_of(cluster);
   if (product.has_topics() && !needs.start)
-    lines.push_back(
-        {"Partitions",
-         fmt::format(
-             "Each of the {0} partitions takes at most {1} of the usual load, which is an assumed limit. A group can use up to {0} consumers.",
-             cluster.partitions, analysis::carried_said(most_partition_bytes_per_s, 1))});
+    lines.push_back({"Partitions", fmt::format("Each of the {0} partitions handles at most {1} of the normal load, which is an assumed limit. A "
+                                               "consumer group can use up to {0} consumers.",
+                                               cluster.partitions, analysis::carried_said(most_partition_bytes_per_s, 1))});
   if (cluster.brokers > cluster.replication && product.placement == PlacementRule::across_zones && !product.zone_setting.empty())
     lines.push_back({"Placement", "replicas must be in different zones: " + product.zone_setting});
   return lines;

@@ -58,13 +58,13 @@ int order_by_requests(const Candidate& from, const Candidate& to) {
   return fewer > 0 ? 1 : -1;
 }
 
-// "lets 60 % more requests fail". `s` ends the verb.
+// "results in 60 % more failed requests". `s` ends the verb.
 std::string requests_said(const Candidate& from, const Candidate& to, const std::string& s) {
   const int order = order_by_requests(from, to);
-  if (order == 0) return "let" + s + " about as many requests fail";
+  if (order == 0) return "cause" + s + " about as many failed requests";
   const double times = to.failed_minutes / from.failed_minutes;
-  if (times >= 2) return fmt::format("let{} {} times as many requests fail", s, analysis::said(std::round(10 * times) / 10));
-  return fmt::format("let{} {:.0f} % {} requests fail", s, 100 * std::fabs(times - 1), order > 0 ? "fewer" : "more");
+  if (times >= 2) return fmt::format("cause{} {} times as many failed requests", s, analysis::said(std::round(10 * times) / 10));
+  return fmt::format("result{} in {:.0f} % {} failed requests", s, 100 * std::fabs(times - 1), order > 0 ? "fewer" : "more");
 }
 
 // All that the brokers and the storage of a design have and those of the advised one do not: "1 broker, 1 replica and m6g.2xlarge".
@@ -82,9 +82,9 @@ std::string changed_parts(const Design& from, const Design& to, const Product& p
   if (before.kind != now.kind || before.nodes != now.nodes)
     parts.push_back(analysis::number_of(static_cast<std::size_t>(now.nodes), "node", "nodes") + " of " + storage_called(now));
   if (from.installation->shares_machines() != to.installation->shares_machines())
-    parts.push_back(fmt::format("{} on {}", storage_called(now), to.installation->shares_machines() ? "the brokers' machines" : "machines of its own"));
+    parts.push_back(fmt::format("{} on {}", storage_called(now), to.installation->shares_machines() ? "the brokers' machines" : "dedicated machines"));
   if (from.installation->machine.empty() != to.installation->machine.empty() || from.installation->has_programs_on_storage != to.installation->has_programs_on_storage)
-    parts.push_back("the other programs on " + programs_place(*to.installation));
+    parts.push_back("the other services on " + programs_place(*to.installation));
   return analysis::listed(parts);
 }
 
@@ -108,7 +108,7 @@ std::string size_options(const Design& design, const Needs& needs) {
 std::string unsearched_said(const Design& design, const Needs& needs) {
   const Product& product = product_of(needs);
   std::vector<std::string> all{"disk sizes", "backups"};
-  if (design.installation != nullptr) all.insert(all.end(), {"each program's replicas and resources", "the storage's disk type", "managed services"});
+  if (design.installation != nullptr) all.insert(all.end(), {"each service's replicas and resources", "the storage's disk type", "managed services"});
   if (product.has_topics()) all.emplace_back("fewer brokers with tiered storage");
   if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
   if (!needs.has_own_sites()) all.emplace_back("discounts");
@@ -127,10 +127,10 @@ std::string sentence(const std::string& words) { return analysis::capitalized(wo
 
 }  // namespace
 
-// " It has 1 broker and 1 replica."
+// " It uses 1 broker and 1 replica."
 std::string Reasons::changes_said(const Candidate& from, const Candidate& to, const Needs& needs) {
   const std::string parts = changed_parts(from.design, to.design, product_of(needs));
-  return parts.empty() ? "" : " It has " + parts + '.';
+  return parts.empty() ? "" : " It uses " + parts + '.';
 }
 
 std::string Reasons::money(double amount) const { return analysis::money_said(amount, adviser_.offer_.currency); }
@@ -155,9 +155,9 @@ std::string Reasons::rank(const Candidate& from, const Candidate& to) {
   const bool is_better = to.down_minutes < from.down_minutes;
   const auto ranking = ranking_of(*(is_better ? to : from).evaluation, *(is_better ? from : to).evaluation, adviser_.choices_.cluster);
   if (!ranking) return {};
-  const std::string advised = "the advised design";
-  const std::string other = from.design.disk_gib != to.design.disk_gib && from == to ? "the same with larger disks"
-                            : from == to                                             ? "the same on the other platform"
+  const std::string advised = "the recommended design";
+  const std::string other = from.design.disk_gib != to.design.disk_gib && from == to ? "the same design with larger disks"
+                            : from == to                                             ? "the same design on the other platform"
                                                                                      : words_of(to.design, adviser_.needs_) + ", " +
                                                analysis::number_of(static_cast<std::size_t>(to.design.copies), "replica", "replicas");
   rankings_.push_back({is_better ? other : advised, is_better ? advised : other, *ranking});
@@ -171,7 +171,7 @@ std::string Reasons::difference(const Candidate& from, const Candidate& to, Numb
   const double larger = std::max(from.down_minutes, to.down_minutes);
   const bool is_equal = std::fabs(longer) <= least_difference * larger || !is_measurable(from, to);
   const bool is_noise = is_equal && std::hypot(from.down_error, to.down_error) > 0.1 * larger;
-  const std::string time = minutes_said(std::fabs(longer)) + " of downtime a year";
+  const std::string time = minutes_said(std::fabs(longer)) + " of downtime per year";
   const bool has_price = std::isfinite(more) && std::fabs(more) >= 1;
   std::string words = !has_price ? "" : more > 0 ? "cost" + s + ' ' + money(more) + " a month more" : "save" + s + ' ' + money(-more) + " a month";
   // The downtime counts the election of one partition in full, and no client's wait. It is named only where the requests point the same way.
@@ -179,7 +179,7 @@ std::string Reasons::difference(const Candidate& from, const Candidate& to, Numb
   if (!is_noise && std::isfinite(longer) && order_by_requests(from, to) != by_downtime)
     return words + (has_price ? " and " : "") + requests_said(from, to, s);
   if (has_price) {
-    if (is_noise) return words + "; the downtimes are too uncertain to tell apart";
+    if (is_noise) return words + ", and the difference in downtime is within the uncertainty";
     if (is_equal) return words + " and hardly change" + s + " the downtime";
     if (more < 0 && longer < 0) return words + " and " + time + rank(from, to);
     words += " and ";
@@ -189,7 +189,7 @@ std::string Reasons::difference(const Candidate& from, const Candidate& to, Numb
   words += (longer > 0 ? "add" : "save") + s + ' ' + time + rank(from, to);
   if (longer > 0 && to.design.site == from.design.site && to.design.brokers > from.design.brokers)
     words += ", because it needs " + product_of(adviser_.needs_).words.brokers(static_cast<std::size_t>(to.design.brokers)) +
-             ", and more machines fail more often";
+             ", and more machines mean more failures";
   return words;
 }
 
@@ -268,7 +268,7 @@ void Reasons::add_passed_over(const Candidate& choice, std::vector<Reason>& reas
   // Designs that differ only in what shares their machines have the same properties, so only their price tells them apart.
   if (other.design.brokers == choice.design.brokers && other.design.machine == choice.design.machine) options.clear();
   reasons.push_back({"Cheaper?",
-                     fmt::format("Slightly: another design saves {} a month, but {}.{}", money(choice.figures.cost - other.figures.cost), drawback,
+                     fmt::format("Slightly. Another design saves {} a month, but {}.{}", money(choice.figures.cost - other.figures.cost), drawback,
                                  changes_said(choice, other, adviser_.needs_)),
                      options, cost_of(other)});
 }
@@ -284,8 +284,8 @@ void Reasons::add_cheaper(const Candidate& choice, std::vector<Reason>& reasons)
                                        (aim.lines.empty() ? "" : " and meets the other requirements") + " for less."});
   else
     reasons.push_back({"Cheaper?",
-                       "Only with less uptime: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) +
-                           '.' + changes_said(choice, *other, adviser_.needs_),
+                       "Only with lower availability. " + words_of(other->design, adviser_.needs_) + ' ' +
+                           difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other, adviser_.needs_),
                        {},
                        {},
                        row_for(choice, *other, size_said(other->design, adviser_.needs_))});
@@ -319,7 +319,7 @@ bool Reasons::add_larger_disks(const Candidate& choice, std::vector<Reason>& rea
   if (!larger || order_by_requests(choice, *larger) <= 0) return false;
   const Candidate& other = *larger;
   const Design& design = other.design;
-  reasons.push_back({"Better?", fmt::format("In failed requests, yes: disks of {} GiB {}.", design.disk_gib, difference(choice, other, Number::many)),
+  reasons.push_back({"Better?", fmt::format("Yes, with fewer failed requests. Disks of {} GiB {}.", design.disk_gib, difference(choice, other, Number::many)),
                      options_for(other) + (adviser_.hourly_ ? "" : fmt::format(" --only disk-size={}", design.disk_gib)), cost_of(other)});
   std::vector<analysis::Expectation> judged;  // Larger disks can only miss lines that need no run, such as the budget.
   for (const Expectation& line : adviser_.all_lines())
@@ -344,18 +344,18 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   };
   auto other = cheapest(aim, [&](std::uint64_t design) { return adviser_.choices_.site_of(design).unsupported.empty() && is_rival(design); });
   if (other && order_by_requests(choice, *other) <= 0) {
-    reasons.push_back({"Better?", "Not measurably: the failed requests of the next candidate are within the uncertainty of this one."});
+    reasons.push_back({"Better?", "Not measurably. The next candidate's difference in failed requests is within the uncertainty."});
     return std::nullopt;
   }
   if (other)
     reasons.push_back({"Better?",
-                       "In failed requests, yes: " + words_of(other->design, adviser_.needs_) + ' ' + difference(choice, *other, number_of(*other)) +
-                           '.' + changes_said(choice, *other, adviser_.needs_),
+                       "Yes, with fewer failed requests. " + words_of(other->design, adviser_.needs_) + ' ' +
+                           difference(choice, *other, number_of(*other)) + '.' + changes_said(choice, *other, adviser_.needs_),
                        options_for(*other) + restrictions_for(*other), cost_of(*other), row_for(choice, *other, size_said(other->design, adviser_.needs_))});
   else if (const auto unsupported = cheapest(aim, is_rival))
-    reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + ", see below."});
+    reasons.push_back({"Better?", "Only with " + site_words(unsupported->design.site) + " (see below)."});
   else
-    reasons.push_back({"Better?", "No searched design that meets the requirements lets 5 % fewer requests fail."});
+    reasons.push_back({"Better?", "We found no design that meets the requirements and has at least 5 % fewer failed requests."});
   return other;
 }
 
@@ -395,7 +395,7 @@ std::string Reasons::objection_to(const Candidate& other) const {
   const Needs& needs = adviser_.needs_;
   const Site& site = other.design.site;
   if (other.verdict.is_met())
-    return adviser_.is_sound(other.index) ? "" : "One zone can stop it, or it has another flaw that 'nines validate' names.";
+    return adviser_.is_sound(other.index) ? "" : "The loss of one zone can stop it, or it has another flaw that 'nines validate' reports.";
   if (!other.verdict.misses(analysis::named::rpo) || !needs.lost_data) return analysis::verdict_said(other.verdict);
   // By how much a daily backup misses a short RPO says nothing.
   analysis::DesignVerdict rest = other.verdict;
@@ -403,12 +403,12 @@ std::string Reasons::objection_to(const Candidate& other) const {
   std::string words = analysis::verdict_said(rest);
   if (!words.empty()) words += ' ';
   const char* place = site.is_own ? "site" : "region";
-  if (site.regions.size() == 2 && !site.has_failover) return words + fmt::format("Two {}s cannot keep a majority after either fails.", place);
-  if (*needs.lost_data == 0s) return words + fmt::format("If its {} is destroyed, the latest data are lost.", place);
+  if (site.regions.size() == 2 && !site.has_failover) return words + fmt::format("With only two {}s, the loss of one can break the quorum.", place);
+  if (*needs.lost_data == 0s) return words + fmt::format("If its {} is destroyed, the latest data is lost.", place);
   if (site.regions.size() > 1 || site.fallback == Site::Fallback::hot_standby) return analysis::verdict_said(other.verdict);
   const Scenario scenario = adviser_.judge_.scenario(other.index);
   const Duration takes = std::max(least_backup_time, copy_time(scenario, scenario.clusters[adviser_.choices_.cluster], *needs.lost_data));
-  return words + fmt::format("Backups cannot keep an RPO of {}: one takes {}.", analysis::exact_time_said(seconds(*needs.lost_data)),
+  return words + fmt::format("Backups cannot meet an RPO of {}, because each backup takes {}.", analysis::exact_time_said(seconds(*needs.lost_data)),
                              analysis::time_said(seconds(takes)));
 }
 
@@ -416,7 +416,7 @@ std::vector<Alternative> Reasons::alternatives(const Candidate& choice) {
   const Needs& needs = adviser_.needs_;
   const bool fits = adviser_.choice_.has_value();
   std::vector<Alternative> all{{option_title(choice.design, needs), choice, {}, fits ? "" : objection_to(choice)}};
-  if (!fits && all.front().objection.empty()) all.front().objection = "It has too little reserve.";
+  if (!fits && all.front().objection.empty()) all.front().objection = "It has too little margin.";
   if (!fits && !needs.has_own_sites() && !needs.plans_recovery()) return all;
   for (std::size_t i = 0; i < adviser_.choices_.sites.size(); ++i) {
     auto other = adviser_.choices_.sites[i] == choice.design.site ? std::nullopt : cheapest_at(i);
@@ -444,7 +444,7 @@ std::optional<Alternative> Reasons::one_machine() {
   single.verdict = adviser_.verdict_at(*design);
   single.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(*design)));
   std::string objection = objection_to(single);
-  if (objection.empty() && !may_advise_one_broker(needs)) objection = "At own sites, one machine is advised only on request.";
+  if (objection.empty() && !may_advise_one_broker(needs)) objection = "On-premises, a single machine is recommended only if you ask for it.";
   return Alternative{option_title(single.design, needs),
                      single,
                      scenario_text(needs, adviser_.offer_, single.design),
@@ -462,12 +462,12 @@ void Reasons::add_sites(const Candidate& choice, const std::optional<Candidate>&
     if (!found || found->candidate == better) continue;
     const Candidate& other = found->candidate;
     Reason reason{question_on(site, needs), sentence(difference(choice, other)) + changes_said(choice, other, needs), {}, cost_of(other)};
-    if (site.regions.size() > 2 && !needs.start && !site.is_own) reason.words += " The price is for peering, without transit gateways.";
+    if (site.regions.size() > 2 && !needs.start && !site.is_own) reason.words += " The price assumes peering and does not include transit gateways.";
     const bool has_too_few_zones = site.zones() < static_cast<std::size_t>(needs.least_zones());
     if (!found->is_enough || !site.unsupported.empty()) {
       if (const std::string objection = objection_to(other); !objection.empty()) reason.words += ' ' + objection;
     } else if (has_too_few_zones) {
-      reason.words += std::string(" That would be enough") + (asks.empty() ? "." : ", but " + asks + " asks for three zones.");
+      reason.words += std::string(" That would be enough") + (asks.empty() ? "." : ", but " + asks + " calls for three zones.");
       reason.options = options_for(other);
     } else {
       reason.options = options_for(other);
@@ -504,10 +504,11 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   const bool has_loss = other->left.per_s > 0;
   if ((has_loss ? other->left.per_s : other->figures.healthy) < noticeable * (has_loss ? choice.left.per_s : choice.figures.healthy)) return;
   std::string words = changed_parts(choice.design, other->design, product_of(adviser_.needs_)) + " costs " +
-                      money(other->figures.cost - choice.figures.cost) + " a month more and carries ";
-  words += other->left.per_s > 0 ? load_amount(other->left.per_s, adviser_.needs_) + " after a " + other->left.lost + " fails, not " +
-                                       load_amount(choice.left.per_s, adviser_.needs_)
-                                 : load_amount(other->figures.healthy, adviser_.needs_) + ", not " + load_amount(choice.figures.healthy, adviser_.needs_);
+                      money(other->figures.cost - choice.figures.cost) + " a month more and sustains ";
+  words += other->left.per_s > 0
+               ? load_amount(other->left.per_s, adviser_.needs_) + " after a " + other->left.lost + " fails, instead of " +
+                     load_amount(choice.left.per_s, adviser_.needs_)
+               : load_amount(other->figures.healthy, adviser_.needs_) + " instead of " + load_amount(choice.figures.healthy, adviser_.needs_);
   reasons.push_back({"Larger machines?", words + '.'});
 }
 
@@ -530,7 +531,7 @@ void Reasons::add_faster_rebuild(const Candidate& choice, std::vector<Reason>& r
   const Design design = all.design(*found);
   const double cost = adviser_.prices_->of(*found).cost;
   reasons.push_back({"Faster rebuild?",
-                     fmt::format("With {} of type {}, a rebuild takes {}. They cost {} a month more.",
+                     fmt::format("With {} of type {}, a rebuild takes {}. They cost {} more a month.",
                                  product_of(adviser_.needs_).words.brokers(static_cast<std::size_t>(design.brokers)), design.machine,
                                  analysis::time_said(seconds(time)), money(cost - choice.figures.cost)),
                      cost > adviser_.aim().cost ? "" : fmt::format(" --only brokers={} --only machine={}", design.brokers, design.machine), cost});
@@ -550,11 +551,12 @@ void Reasons::add_platform(const Candidate& choice, std::vector<Reason>& reasons
                             : more > 0          ? "costs " + money(more) + " a month more and "
                                                 : "saves " + money(-more) + " a month and ";
   const bool is_alike = std::fabs(after - before) <= notable_gain * before;
-  const std::string effect = is_alike ? price + "lets about as many requests fail" : difference(choice, adviser_.variant(choice.index, needs));
+  const std::string effect = is_alike ? price + "causes about as many failed requests" : difference(choice, adviser_.variant(choice.index, needs));
   // Camunda's reference architecture gives these two criteria.
-  reasons.push_back({is_on_kubernetes ? "No Kubernetes?" : "Kubernetes?",
-                     sentence(effect) + (is_on_kubernetes ? " Your team then runs the machines itself, which suits those who need control over them."
-                                                          : " It suits teams that know how to run containers.")});
+  reasons.push_back(
+      {is_on_kubernetes ? "No Kubernetes?" : "Kubernetes?",
+       sentence(effect) + (is_on_kubernetes ? " Your team then operates the machines directly, which is useful if you need full control over them."
+                                            : " It suits teams that know how to run containers.")});
 }
 
 void Reasons::add_reserved(const Candidate& choice, std::vector<Reason>& reasons) {
@@ -563,7 +565,7 @@ void Reasons::add_reserved(const Candidate& choice, std::vector<Reason>& reasons
   scenario.costs.purchase = cost::Purchase::reserved_1y;
   const double saved = choice.figures.cost - figures_of(scenario).cost;
   const Claim claim{.kind = Claim::Kind::saving,
-                    .subject = "Machines that you reserve for a year",
+                    .subject = "Machines reserved for one year",
                     .unit = adviser_.offer_.currency + "/month",
                     .metric = analysis::named::cost_month,
                     .bound = saved,

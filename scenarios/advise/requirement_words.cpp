@@ -51,7 +51,7 @@ Wording load_line(const Needs& needs) {
   if (profile.hours < 24)
     line += fmt::format(", in {:g} hours", profile.hours);
   else if (business.load && business.load->unit_s >= seconds(24h) && !business.busy_hours)
-    line += ", around the clock" + as_hint(" (else give --busy-hours)");
+    line += ", around the clock" + as_hint(" (set --busy-hours to change this)");
   line += ": " + analysis::throughput_said(needs.load(), load_words(needs));
   if (business.describes_process()) line += " and " + analysis::rate_number(needs.load() * business.tasks_each()) + " tasks/s";
   return line;
@@ -134,7 +134,7 @@ const char* billed_part(const cost::Item& item, const Installation& installation
   if (item.category == cost::Category::traffic) return "traffic";
   if (is_for("postgres")) return is_managed_database ? "secondary storage" : "database";
   if (is_for("storage") || is_for("opensearch") || is_for("pool reports")) return "secondary storage";
-  if (is_for("pool programs")) return "other programs";
+  if (is_for("pool programs")) return "other services";
   if (is_for("load-balancer") || is_for("nat-gateway")) return installation.is_in_cloud ? "load balancer and NAT" : "load balancer";
   if (is_for("kubernetes")) return "Kubernetes";
   if (is_for("pool ")) return installation.has_programs_on_brokers() || !installation.storage ? "machines" : "brokers";
@@ -160,7 +160,7 @@ std::vector<Reason> business_lines(const Needs& needs) {
     lines.push_back({product_of(needs).counts_instances() ? "Process" : analysis::capitalized(load_words(needs)), std::move(words)});
   if (business.retention || business.has("optimize"))
     lines.push_back({"History", span_said(business.kept()) + (business.has("optimize") ? ", and " + span_said(business.kept_in_optimize()) + " in Optimize" : "")});
-  if (!business.data_in.empty()) lines.push_back({"Data stay in", business.data_in});
+  if (!business.data_in.empty()) lines.push_back({"Data stays in", business.data_in});
   return lines;
 }
 
@@ -193,7 +193,7 @@ std::vector<Reason> installation_lines(const Candidate& whole, const Needs& need
     names.push_back(program_called(program.name) + (program.replicas > 1 ? fmt::format(" ({})", program.replicas) : ""));
   }
   const std::string where = programs_place(installation);
-  lines.push_back({"Other programs", fmt::format("{}: {:.3g} vCPU on {}", analysis::listed(names), vcpus, where)});
+  lines.push_back({"Other services", fmt::format("{}: {:.3g} vCPU on {}", analysis::listed(names), vcpus, where)});
   return lines;
 }
 
@@ -207,13 +207,13 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
                      0, installation.has_programs_on_storage ? installation.storage.value().machine : installation.machine});
   analysis::Sheet sheet{.key = "installation",
                         .title = "The whole installation",
-                        .method = "brokers by the search, the other parts by rule; sizes are those of one process",
+                        .method = "the search sizes the brokers, and fixed rules size the other parts; sizes are per process",
                         .columns = {{"part", "part", ""},
                                     {"count", "count", "1"},
                                     {"vcpus", "vCPU", "1"},
                                     {"memory", "memory, GiB", "GiB"},
                                     {"disk", "disk, GiB", "GiB"},
-                                    {"data", "data of all, GiB", "GiB"},
+                                    {"data", "total data, GiB", "GiB"},
                                     {"machine", "machine", ""}},
                         .rows = {},
                         .shown = 20,
@@ -248,7 +248,7 @@ std::string assumed_costs_said(const Candidate& whole, const Needs& needs) {
   }
   std::vector<std::string> sentences;
   for (const auto& [cause, share] : shares)
-    if (!cause.empty() && share > notable) sentences.push_back(fmt::format("{} causes {:.0f} % of the bill.", cause, 100 * share));
+    if (!cause.empty() && share > notable) sentences.push_back(fmt::format("{} accounts for {:.0f} % of the bill.", cause, 100 * share));
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
@@ -295,9 +295,9 @@ std::vector<std::string> left_off_the_bill(const Candidate& whole, const Needs& 
   if (needs.start && needs.start->services.empty() && std::any_of(components.begin(), components.end(), is_external))
     all.emplace_back("the external secondary storage");
   if (!scenario.costs.licence) all.emplace_back(needs.runs_on() == Platform::openshift ? "the licences of Camunda and OpenShift" : "the licence");
-  if (needs.has_own_sites() && needs.has_pods()) all.emplace_back("the control plane of Kubernetes");
-  if (!scenario.costs.staff) all.emplace_back("people");
-  all.insert(all.end(), {"your own workers", "monitoring", "environments for tests", "taxes"});
+  if (needs.has_own_sites() && needs.has_pods()) all.emplace_back("the Kubernetes control plane");
+  if (!scenario.costs.staff) all.emplace_back("staff");
+  all.insert(all.end(), {"your own workers", "monitoring", "test environments", "taxes"});
   return all;
 }
 

@@ -141,7 +141,8 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   if (index == names.size())
     return fail(scenario.place_of("clusters"), fmt::format("there is no cluster '{:.80}'{}", needs.cluster, did_you_mean(needs.cluster, names)));
   if (scales(scenario.member_steps))
-    return fail(scenario.place_of("script"), "an advice is for one size, and this script scales the cluster; move it below 'incidents'");
+    return fail(scenario.place_of("script"),
+                "advice applies to one cluster size, but this script scales the cluster. Move the script under 'incidents'");
   const Cluster& cluster = scenario.clusters[index];
   Start start{.text = text,
               .file = scenario.file,
@@ -172,7 +173,7 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   if (start.has_components && (business.retention || business.storage || business.hosting || !business.with.empty()))
     return fail(
         scenario.place_of(cluster.path + ".components"),
-        "the scenario already describes its storage and components: change them there, and leave out --retention, --storage, --hosting and --with");
+        "the scenario already describes its storage and components. Change them there, and leave out --retention, --storage, --hosting and --with");
   if (business.load && business.load->counts_tasks)
     return fail(scenario.place_of(cluster.path + ".load"), "for a scenario, give --load in process instances, not in tasks");
   start.is_unpinned = cluster.spread == Spread::scheduler;

@@ -162,7 +162,7 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
   if (const auto design = closest == misses.end() ? strongest() : closest->index) nearest = adviser_.confirmed(*design);
   std::vector<Reason> reasons;
   if (nearest && adviser_.needs_longer_simulation(nearest->index))
-    reasons.push_back({"Longer simulation", "It may show that the cluster above is enough."});
+    reasons.push_back({"Longer simulation", "A longer simulation may show that the cluster above is enough."});
   for (const Way& way : ways) {
     const Candidate& other = way.advised.value();
     std::vector<std::string> subjects, conditions;
@@ -176,9 +176,9 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
       reason.options.clear();
     if (std::isfinite(other.figures.cost)) reason.cost = other.figures.cost;
     reason.subject = subjects.size() > 2 ? "Several changes" : analysis::capitalized(fmt::format("{}", fmt::join(subjects, ", ")));
-    reason.words = fmt::format("With {}: {}, {} available{}.{}", analysis::listed(conditions), words_of(other.design, adviser_.needs_),
-                               analysis::percent_up(1 - other.down_minutes / minutes_a_year), reason.cost ? " for " + money(*reason.cost) + " a month" : "",
-                               nearest ? changes_said(*nearest, other, adviser_.needs_) : "");
+    reason.words = fmt::format("With {}, you can run {}, which is {} available{}.{}", analysis::listed(conditions),
+                               words_of(other.design, adviser_.needs_), analysis::percent_up(1 - other.down_minutes / minutes_a_year),
+                               reason.cost ? " for " + money(*reason.cost) + " a month" : "", nearest ? changes_said(*nearest, other, adviser_.needs_) : "");
     reasons.push_back(std::move(reason));
   }
   return reasons;

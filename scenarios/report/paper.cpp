@@ -64,7 +64,7 @@ Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
   const Wording of_verdict = analysis::verdict_wording(option.verdict);
   const Wording reason = option.objection.empty() ? of_verdict : wording_of(option.objection, of_verdict);
-  return {option.verdict.is_met() ? "warned of" : score.text, reason.fact, is_bad, is_bad};
+  return {option.verdict.is_met() ? "has a warning" : score.text, reason.fact, is_bad, is_bad};
 }
 
 // "9 machines with Kubernetes"
@@ -111,7 +111,7 @@ Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
     return {score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad};
   // The first page has one figure for each question. The last one has the range.
   if (const auto minutes = column.figures.value(analysis::named::downtime); minutes && score.row->metric == analysis::named::uptime_all)
-    return {score.text, analysis::time_said(60 * *minutes) + " down in an average year", is_bad};
+    return {score.text, analysis::time_said(60 * *minutes) + " of downtime in an average year", is_bad};
   analysis::Score without_hint = score;
   without_hint.words = wording_of(score.words, score.wording).fact;
   return {score.text, without_hint.note(), is_bad};
@@ -153,11 +153,11 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
     if (row.is_verdict()) add(row_of("Design", design_with_storage), paper.figures);
     if (is_cost) add(row_of(analysis::total_title, yearly_total_cell), paper.figures);
   }
-  add(row_of("People must", manual_work_cell), paper.figures);
-  paper.losses_title = "Which requests fail, and which data are lost";
+  add(row_of("Operators must", manual_work_cell), paper.figures);
+  paper.losses_title = "Failed requests and data loss";
   const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : Paper::Cell{}; };
   const bool has_zones = keys.contains("zone") || !keys.contains("region");
-  add(row_of(fmt::format("Log-ins when a {} fails", has_zones ? places.zone : places.region), log_ins), paper.losses);
+  add(row_of(fmt::format("Logins when a {} fails", has_zones ? places.zone : places.region), log_ins), paper.losses);
 }
 
 // A service is on the bill by its key in the price catalogue.
@@ -206,7 +206,7 @@ std::vector<Paper::Line> machine_lines(const Scenario& scenario) {
   for (const NodePool& pool : scenario.topology.pools)
     pools.push_back(fmt::format("{} x {} ({})", pool.nodes, pool.type.empty() ? fmt::format("{} vCPU", pool.machine.cores) : pool.type, pool.name));
   const auto& standby = scenario.operations ? scenario.operations->standby : std::nullopt;
-  return {{"Machines", analysis::listed(pools) + (standby && standby->kind != Standby::Kind::cold ? "; the standby has the same again" : "")}};
+  return {{"Machines", analysis::listed(pools) + (standby && standby->kind != Standby::Kind::cold ? "; the standby has the same machines" : "")}};
 }
 
 std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
@@ -215,15 +215,16 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
     const Scenario& scenario = *first.option->scenario;
     if (std::string rates = failure_rates_said(*first.world, first.option->cluster, first.figures.places); !rates.empty())
       lines.push_back({"Failures", std::move(rates)});
-    std::string source =
-        scenario.catalogs.faults == "none" ? "those of the scenario" : "the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
+    std::string source = scenario.catalogs.faults == "none" ? "from the scenario"
+                                                            : "from the catalogue " + scenario.catalogs.faults + ", unless the scenario sets them";
     if (const double share = first.figures.value(analysis::named::downtime_assumed).value_or(0); share >= 0.005)
-      source += fmt::format("; {:.0f} % of the downtime rests on rates or durations that are assumed, not measured", 100 * share);
+      source += fmt::format(". {:.0f} % of the downtime rests on rates or durations that are assumed, not measured", 100 * share);
     lines.push_back({"Failure rates", std::move(source)});
   }
   if (first.figures.value(analysis::named::uptime_all)) lines.push_back({"Availability", analysis::availability_line(first.figures).parts().fact});
   if (find(first.option->metrics, analysis::named::cost_total_year) != nullptr)
-    lines.push_back({analysis::total_title, "an hour in which a third of the requests fail counts as 20 min. Lost data and overload have no price."});
+    lines.push_back({analysis::total_title,
+                     "an hour in which a third of the requests fail counts as 20 min. The cost of data loss and overload is not included."});
   if (const analysis::AnswerLine causes = analysis::causes_line(first.figures, 3); !causes.words.empty())
     lines.push_back({"Downtime from", causes.words});
   for (const auto line_of : {analysis::retention_line, analysis::standby_line, analysis::in_sync_line, analysis::power_loss_line,
@@ -232,7 +233,7 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
   lines.push_back(
       {"Method",
        first.figures.cluster.words.say(
-           "all figures come from a model, not from a measurement of this installation. Available means that every {partition} accepts writes. A "
+           "all figures come from a model, not from a measurement of this installation. 'Available' means that every {partition} accepts writes. A "
            "range shows the effect of rarer or more frequent failures. Confirm the throughput with a load test.")});
   return lines;
 }
@@ -251,7 +252,7 @@ void add_terms(const Scenario& scenario, Paper& paper) {
   if (std::string cost = downtime_cost_said(scenario); !cost.empty()) paper.requirements.push_back({"Downtime costs", std::move(cost)});
   const std::string coverage = scenario.operations.value_or(Operations{}).coverage;
   const failure::Shift hours = read_hours(coverage).value_or(failure::Shift{});
-  paper.requirements.push_back({"People on call", hours.always() ? coverage : coverage + " (" + hours_text(hours) + ')'});
+  paper.requirements.push_back({"On-call staff", hours.always() ? coverage : coverage + " (" + hours_text(hours) + ')'});
 }
 
 std::string year_said(double month, const std::string& currency) { return analysis::money_said(12 * month, currency) + " a year"; }
@@ -291,13 +292,13 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
   for (const PaperColumn& column : columns)
     if (column.figures.cluster.has_lone_optimize && column.option->verdict.is_met())
       paper.notes.push_back(
-          fmt::format("{}: Optimize runs in one {}. If that is lost, it is restored from a backup, which takes longer than the times above.",
+          fmt::format("{}: Optimize runs in one {}. If it is lost, Optimize must be restored from a backup, which takes longer than the times above.",
                       column.option->title, places.region));
   if (const auto& retention = columns.front().figures.cluster.disasters.retention; retention && retention->is_enough)
-    paper.notes.emplace_back("The data lost after a deletion include the work until operators notice it.");
-  if (!others.empty()) paper.notes.push_back("Also weighed, but without a column: " + analysis::listed(others) + '.');
+    paper.notes.emplace_back("The data loss after a deletion includes all work done until operators notice the deletion.");
+  if (!others.empty()) paper.notes.push_back("Also considered, but not shown in the tables: " + analysis::listed(others) + '.');
   paper.assumptions = assumption_lines(columns.front());
-  if (!options.front().lever.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Largest lever", options.front().lever});
+  if (!options.front().lever.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Biggest improvement", options.front().lever});
   if (whole.scenario == nullptr) return paper;
   paper.picture = picture_of(*whole.scenario, to_world(*whole.scenario), whole.metrics);
   paper.sizes = machine_lines(*whole.scenario);

@@ -102,9 +102,10 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, wording_of(line.words, line.wording).fact});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
   lines.front().words += "; " + needed_said(needs) + (load.is_task_assumed ? "; one task in each process is assumed" : "");
-  if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % a year; the options are sized for the end of year 1", 100 * *needs.growth)});
+  if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % per year. The options are sized for the end of year 1", 100 * *needs.growth)});
   if (needs.asked_uptime() > 0) lines.push_back({"Availability", analysis::level_text(needs.asked_uptime()) + (needs.uptime ? "" : " (assumed)")});
-  if (needs.promise) lines.push_back({"Service level", analysis::level_text(*needs.promise) + " in 95 of 100 months, and of all requests"});
+  if (needs.promise)
+    lines.push_back({"Service level", analysis::level_text(*needs.promise) + " in 95 of 100 months. The same share of all requests must succeed"});
   if (needs.least_zones() > 1)
     lines.push_back({analysis::capitalized(place_words(needs).zone) + 's',
                      fmt::format("at least {}{}{}", needs.least_zones(),
@@ -115,8 +116,8 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   if (needs.recovery) limits.push_back("RTO " + limit(*needs.recovery) + " (also for clients)");
   if (needs.lost_data) limits.push_back("RPO " + limit(*needs.lost_data));
   if (!limits.empty())
-    lines.push_back({"Recovery", fmt::format("{} if any one {} is destroyed; outages and mistakes are not covered", analysis::listed(limits),
-                                             needs.has_own_sites() ? "hall or site" : "zone or region")});
+    lines.push_back({"Recovery", fmt::format("{} if any one {} is destroyed. This does not cover temporary outages or mistakes",
+                                             analysis::listed(limits), needs.has_own_sites() ? "hall or site" : "zone or region")});
   if (const auto trips = given_trips(needs.premises); !trips.empty()) lines.push_back({paper_trips_label, trips_said(trips)});
   if (needs.business.latency) lines.push_back({"Latency", "at most " + analysis::time_said(seconds(*needs.business.latency))});
   if (needs.budget) lines.push_back({"Budget", analysis::money_said(cost::value_of(needs.budget->micros), needs.budget->currency) + " a month"});
@@ -175,7 +176,7 @@ void describe_whole(const Advice& advice, Paper& paper) {
   if (const std::vector<Reason> lines = installation_lines(whole, advice.needs); !lines.empty()) {
     paper.sizes.clear();
     for (const Reason& line : lines) paper.sizes.push_back({line.subject, line.words});
-    if (whole.design.site.has_standby()) paper.sizes.push_back({"Standby", "the same again in " + whole.design.site.fallback_site});
+    if (whole.design.site.has_standby()) paper.sizes.push_back({"Standby", "a copy of this installation in " + whole.design.site.fallback_site});
   }
   paper.bill.parts = bill_parts(whole);
   paper.bill.left_out = left_off_the_bill(whole, advice.needs);

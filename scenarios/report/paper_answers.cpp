@@ -26,9 +26,9 @@ std::string yearly_cost_said(const PaperOption& option) {
   const analysis::Metrics& metrics = option.metrics;
   const analysis::Metric* month = find(metrics, analysis::named::cost_month);
   if (month == nullptr || !has_figure(*month)) return {};
-  std::string words = figure_text(rescaled(*month, 12)) + " (" + figure_text(*month) + " a month) without downtime";
+  std::string words = figure_text(rescaled(*month, 12)) + " (" + figure_text(*month) + " a month), excluding the cost of downtime";
   if (const std::string total = analysis::total_text(metrics), range = analysis::total_range(metrics); !total.empty())
-    return words + ", and " + total + " with the expected failed requests" + (range.empty() ? "" : " (" + range + ')');
+    return words + ". With the expected failed requests, the total is " + total + (range.empty() ? "" : " (" + range + ')');
   const std::string currency = month->unit.substr(0, month->unit.find('/'));
   if (const std::optional<double> hours = charged_hours(nullptr, metrics).value_or(analysis::Metric{}).value)
     words += fmt::format(". If an hour of downtime costs you 1,000 {}, failed requests add {} a year", currency,
@@ -36,14 +36,14 @@ std::string yearly_cost_said(const PaperOption& option) {
   return words;
 }
 
-// ". Not included: licence and people". The bill on the last page names the smaller items too.
+// ". Not included: licence and staff". The bill on the last page names the smaller items too.
 std::string left_out_said(const Scenario& scenario) {
   std::vector<std::string> items;
   const CostAnswer costs(scenario);
   if (const Priced* priced = costs.bill(); priced != nullptr && std::ranges::any_of(scenario.clusters, &Cluster::exports))
     if (const auto storage = std::ranges::find(priced->left_out, "secondary storage"); storage != priced->left_out.end()) items.push_back(*storage);
   if (!scenario.costs.licence) items.emplace_back("licence");
-  if (!scenario.costs.staff) items.emplace_back("people");
+  if (!scenario.costs.staff) items.emplace_back("staff");
   return items.empty() ? "" : ". Not included: " + analysis::listed(items);
 }
 
@@ -51,8 +51,8 @@ std::string promise_said(const analysis::ClusterFigures& figures, std::optional<
   const analysis::Metric* promise = figures.find(analysis::named::uptime_promise);
   if (promise == nullptr || !promise->value) return {};
   const double level = promisable_level(figures, wanted);
-  if (level == 0) return "no usual level of availability";
-  return fmt::format("{} availability a month, which allows {} of downtime. At least 19 of 20 months are expected to keep that",
+  if (level == 0) return "none of the common availability levels";
+  return fmt::format("{} availability per month, which allows {} of downtime. At least 19 of 20 months are expected to meet this target",
                      analysis::level_text(level), analysis::time_said((1 - level) * seconds(analysis::month)));
 }
 

@@ -8,7 +8,7 @@
 
 namespace nines::scenarios {
 
-inline constexpr const char* paper_year_label = "Cost a year";
+inline constexpr const char* paper_year_label = "Annual cost";
 
 // `figures` and `card` are those of the option. An answer that is not known has no line.
 std::vector<Paper::Line> answer_lines(const PaperOption& option, const analysis::ClusterFigures& figures, const analysis::Scorecard& card);

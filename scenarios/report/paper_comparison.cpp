@@ -74,7 +74,7 @@ std::string requirements_said(const JudgedSide& judged) {
   for (const analysis::Expectation& line : judged.requirements) {
     const auto repeats = [&](const analysis::Expectation& other) { return other.metric == analysis::named::uptime_all && other.limit == line.limit; };
     if (line.metric == analysis::named::throughput_healthy && line.text.find(">=") != std::string::npos)
-      all.push_back("room for a load of " + analysis::rate_said(line.limit));
+      all.push_back("capacity for a load of " + analysis::rate_said(line.limit));
     else if (line.metric != analysis::named::demand_met || std::none_of(judged.requirements.begin(), judged.requirements.end(), repeats))
       all.push_back(analysis::requirement_said(line));
   }
@@ -119,7 +119,7 @@ void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& pape
     std::vector<std::string> lacking = left_out.front();
     std::erase_if(lacking, [&](const std::string& item) { return std::find(left_out[i].begin(), left_out[i].end(), item) != left_out[i].end(); });
     if (lacking.empty() || find(options[i].metrics, analysis::named::cost_month) == nullptr) continue;
-    paper.alarms.push_back("The bill of " + options.front().title + " leaves out what that of " + options[i].title +
+    paper.alarms.push_back("The bill of " + options.front().title + " leaves out items that the bill of " + options[i].title +
                            " includes: " + analysis::listed(lacking) + '.');
     break;
   }

@@ -27,7 +27,7 @@ std::array<std::pair<failure::Scope, const char*>, 3> kinds_of_places(const anal
 
 std::string mode_frequency_said(const failure::Mode& mode) {
   const double per_year = seconds(year) / mode.up_time.mean_s();
-  return per_year < 0.5 ? analysis::once_in(per_year) : analysis::said(per_year) + " times a year";
+  return per_year < 0.5 ? analysis::once_in(per_year) : analysis::said(per_year) + " times per year";
 }
 
 }  // namespace

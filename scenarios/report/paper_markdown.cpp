@@ -56,7 +56,7 @@ std::vector<Paper::Line> place_lines(const Picture& picture) {
 std::vector<Paper::Line> part_lines(const Paper& paper) {
   const Picture& picture = paper.picture;
   std::vector<Paper::Line> lines{
-      {"In each broker", analysis::listed(picture.embedded)}, {"Run by others", analysis::listed(picture.external)}, {"Backups", picture.backups}};
+      {"In each broker", analysis::listed(picture.embedded)}, {"External services", analysis::listed(picture.external)}, {"Backups", picture.backups}};
   std::erase_if(lines, [](const Paper::Line& line) { return line.words.empty(); });
   lines.insert(lines.end(), paper.sizes.begin(), paper.sizes.end());
   return lines;
@@ -74,7 +74,7 @@ std::string bill_markdown(const Paper::Bill& bill) {
 }
 
 std::string functions_markdown(const Picture& picture) {
-  analysis::AnswerTable table{.headings = {{"Function"}, {"Available"}, {"Down a year"}}};
+  analysis::AnswerTable table{.headings = {{"Function"}, {"Available"}, {"Downtime per year"}}};
   for (const Picture::Function& one : picture.functions) table.rows.push_back({one.name, one.availability, one.downtime});
   return markdown(table);
 }
@@ -99,7 +99,7 @@ std::string markdown(const Paper& paper) {
 
   out += "## " + escaped("The installation: " + paper.options.front()) + "\n\n";
   out += bullets(part_lines(paper));
-  out += under_heading("The bill of a month", bill_markdown(paper.bill));
+  out += under_heading("Monthly bill", bill_markdown(paper.bill));
   out += under_heading("What users can do", functions_markdown(paper.picture));
   out += under_heading("Assumptions and methods", bullets(paper.assumptions));
 

@@ -95,17 +95,18 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
 std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
-  std::string words = has_totals(advice)   ? "Within 1 %, it has the lowest yearly total of the designs that meet every requirement"
-                      : advice.is_simplest ? "It is the simplest design within 3 % of the lowest price that we found for your requirements"
-                                           : "It is the cheapest design we found that meets every requirement";
+  std::string words = has_totals(advice) ? "It has the lowest yearly total (within 1 %) of the designs that meet every requirement"
+                      : advice.is_simplest
+                          ? "It is the simplest design that costs at most 3 % more than the cheapest one we found for your requirements"
+                          : "It is the cheapest design we found that meets every requirement";
   if (!needs.start && !needs.allows_more_regions()) words += " in one region";
   if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
     words += std::string(" with ") + storage_called(advice.choice->design.installation->storage.value());
   if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) words += " without tiered storage";
-  words += needs.lasting ? ", with the layout that the third year needs." : ".";
+  words += needs.lasting ? ". Its layout is sized for year 3." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
-  return words + product_of(needs).words.say(" But only its {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
-         ": fewer requests than that succeed.";
+  return words + product_of(needs).words.say(" However, only the {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
+         ". The share of successful requests is lower.";
 }
 
 std::string standing_of_choice(const Advice& advice, const analysis::board::Board* board) {

@@ -39,24 +39,24 @@ std::string brief_cost_words(const Advice& advice) {
   const Scenario& scenario = choice.evaluation->scenario();
   std::vector<std::string> lacks;
   if (!scenario.costs.licence) lacks.emplace_back("licence");
-  if (!scenario.costs.staff) lacks.emplace_back("people");
+  if (!scenario.costs.staff) lacks.emplace_back("staff");
   lacks.emplace_back("taxes");
   std::string words = money(choice) + " a month";
   if (advice.whole && advice.whole->figures.cost > choice.figures.cost)
     words += std::string(advice.needs.start ? "" : " for the brokers") + ", " + money(*advice.whole) + " for the whole installation";
-  return words + ", without " + analysis::listed(lacks);
+  return words + ", excluding " + analysis::listed(lacks);
 }
 
 // The defaults of requirements come first, because they choose the design.
 std::vector<std::string> all_assumptions(const Advice& advice, analysis::ClusterFigures figures) {
   const Needs& needs = advice.needs;
   std::vector<std::string> all;
-  if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back(load_amount(Needs::usual_load, needs) + " of load");
+  if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back("a load of " + load_amount(Needs::usual_load, needs));
   if (std::string release = newer_release_said(needs); !release.empty()) all.push_back(std::move(release));
   if (!needs.uptime && !needs.promise) all.push_back(analysis::level_text(needs.asked_uptime()) + " is enough");
   figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
   for (std::string& one : analysis::assumptions_of(figures, advice.report.subject)) all.push_back(std::move(one));
-  if (!advice.estimated_trips.empty()) all.emplace_back("round trips");
+  if (!advice.estimated_trips.empty()) all.emplace_back("round-trip times");
   return all;
 }
 

@@ -11,6 +11,7 @@
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/scorecard/standing.hpp"
+#include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/advise/lines.hpp"
@@ -47,7 +48,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
                         : verdict_words(verdict, advice.report.expectations, analysis::requirement_named);
   const std::string caveat = analysis::requests_caveat(advice.choice.value().verdict);
   for (analysis::Score& score : card) {
-    if (score.row->is_verdict() && !caveat.empty()) score.words += "; but " + caveat;
+    if (score.row->is_verdict() && !caveat.empty()) score.words += ", but " + caveat;
     if (score.row->metric == analysis::named::throughput_healthy && score.is_known)
       score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (in a year)" : "");
   }
@@ -80,7 +81,7 @@ bool lacks_one_machine(const Advice& advice) {
 
 std::string needed_said(const Needs& needs) {
   const std::string with_margin = load_amount(needs.least_capacity(), needs), peak = load_amount(needs.peak(), needs);
-  return peak + " at peaks" + (with_margin == peak ? "" : ", " + with_margin + " with the margin");
+  return peak + " at peaks" + (with_margin == peak ? "" : ", " + with_margin + " with the safety margin");
 }
 
 std::string worst_failure_said(const analysis::Scorecard& card) {
@@ -94,12 +95,15 @@ std::string worst_failure_said(const analysis::Scorecard& card) {
     const double per_year = score.loss.value().per_year;
     std::string title = score.title;
     title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
-    return title + (per_year > 0 ? " (" + analysis::frequency_said(per_year) + "): " : ": ");
+    return title + (per_year > 0 ? " (" + analysis::frequency_said(per_year) + ")" : "");
   };
-  std::string words = called(worst) + analysis::lost_work_said(worst.loss->lost_s) + "; " + failing_said(*worst.loss, " of the requests fail");
+  const auto failing = [](const analysis::LossOutcome& loss) {
+    return failing_said(loss, loss.share < 0.995 ? " of the requests fail" : " requests fail");
+  };
+  std::string words = called(worst) + ", with " + analysis::lost_work_said(worst.loss->lost_s) + ". " + analysis::capitalized(failing(*worst.loss));
   const analysis::Score longest = std::ranges::max(card, {}, [&](const analysis::Score& score) { return std::get<1>(weight(score)); });
   if (longest.loss && std::get<1>(weight(longest)) > std::get<1>(weight(worst)))
-    words += ". Longest outage: " + called(longest) + failing_said(*longest.loss);
+    words += ". Longest outage: " + called(longest) + ", and " + failing(*longest.loss);
   return words;
 }
 
@@ -133,7 +137,7 @@ analysis::Sheet options_sheet(const Advice& advice) {
     if (reason.row && reason.row->design) add(reason.row->title, *reason.row->design, reason.row->verdict);
   analysis::Sheet sheet{.key = "options",
                         .title = "The scorecard of each option",
-                        .method = "as 'nines run' calculates them; the availability of the other options is that of the search",
+                        .method = "calculated as in 'nines run', except that the availability of the other options comes from the search",
                         .columns = {{"figure", "figure", ""}},
                         .rows = {},
                         .shown = analysis::score_rows().size(),

@@ -26,7 +26,7 @@ analysis::Cell total_cell(const Candidate& design, const Advice& advice) {
 analysis::Sheet totals_sheet(const Advice& advice) {
   const std::string unit = advice.currency + "/year";
   analysis::Sheet sheet{.key = "totals",
-                        .title = "What each option costs a year",
+                        .title = "Annual cost of each option",
                         .method = "failed requests cost " + downtime_cost_said(advice.choice.value().evaluation->scenario()),
                         .columns = {{"option", "option", ""},
                                     {"bill", "bill", unit},

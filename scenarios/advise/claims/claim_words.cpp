@@ -46,11 +46,11 @@ std::string reserve_said(const std::vector<Claim>& claims, const std::vector<std
 
 std::string shortage_said(const Claim& limit, const Needs& needs) {
   static const std::map<std::string, const char*> of_part{
-      {"brokers", "the {broker}s lack their margin for peaks"},
-      {"storage", "the secondary storage lacks its margin for peaks"},
+      {"brokers", "the {broker}s have too little headroom for peaks"},
+      {"storage", "the secondary storage has too little headroom for peaks"},
       {"overload", "a failure can overload the {broker}s"},
-      {"disk", "the {broker}s' disks are too small"},
-      {"history", "the storage's disks are too small"},
+      {"disk", "the {broker}s run out of disk"},
+      {"history", "the secondary storage runs out of disk"},
       {"backup_interval", "backups take too long"},
       {"catch_up", "a restarted {broker} cannot catch up"}};
   if (const auto found = of_part.find(limit.subject); found != of_part.end())
@@ -68,17 +68,17 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
     case load_limit:
     case reserve:
       return fmt::format(
-          "the usual load passes {}{} (then {})", grown_load_said(needs, claim.times),
+          "the normal load exceeds {}{} (at which point {})", grown_load_said(needs, claim.times),
           needs.peak_per_s ? " and its peaks " + load_amount(rounded_down(claim.times * needs.peak()), needs)
                            : "",
           shortage_said(claim, needs));
-    case peak_limit: return "peaks alone pass " + load_amount(rounded_down(claim.value), needs);
+    case peak_limit: return "the peak load alone exceeds " + load_amount(rounded_down(claim.value), needs);
     case fault_limit:
       return fmt::format("{} are more than {:g} times as frequent as assumed",
                          analysis::faults_called(claim.subject), rounded_down(claim.times));
     case promise: return "you can promise " + analysis::level_text(claim.value);
     case break_even:
-      return fmt::format("if an hour of downtime costs {} than {}, the total is lowest with {}",
+      return fmt::format("if an hour of downtime costs {} than {}, the total cost is lowest with {}",
                          claim.times < 1 ? "less" : "more", analysis::rough_money_said(claim.value, currency),
                          claim.subject);
     case option:
@@ -87,7 +87,7 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
       return claim.metric == analysis::named::cost_month
                  ? fmt::format("{} save {} a month", claim.subject,
                                analysis::money_said(claim.bound, currency))
-                 : fmt::format("{}: about {} less of failed requests a year", claim.subject,
+                 : fmt::format("{}: avoids about {} of failed requests per year", claim.subject,
                                analysis::time_said(claim.bound * seconds(year)));
     case recovery: break;
   }
@@ -110,11 +110,12 @@ analysis::AnswerLine reserves_line(const Advice& advice) {
   const std::vector<Claim>& claims = advice.claims;
   if (claims.empty() || claims.front().kind != Claim::Kind::load_limit) return {};
   std::string words = fmt::format(
-      "the throughput suffices for {} the load{}, {} for {}",
+      "the throughput is enough for {} the load{}, and {} for {}",
       reserve_said(claims, {"brokers", "storage", "overload"}), advice.needs.growth ? " of year 1" : "",
       product_of(advice.needs).words.say("the {broker}s' disks"), reserve_said(claims, {"disk"}));
   if (advice.choice.value().design.installation != nullptr && !advice.needs.start)
-    words += ", the storage's disks for " + reserve_said(claims, {"history"});
+    words +=
+        ". The secondary storage's disks are enough for " + reserve_said(claims, {"history"}) + " the load";
   return {"Reserves", words};
 }
 
@@ -149,24 +150,24 @@ void add_stated_figures(Advice& advice) {
 analysis::Sheet claims_sheet(const Advice& advice) {
   constexpr std::array kinds{"load_limit", "reserve", "peak_limit", "fault_limit", "promise",
                              "break_even", "option",  "recovery",   "saving"};
-  analysis::Sheet sheet{
-      .key = "claims",
-      .title = {},
-      .method =
-          "each can be replayed with 'nines run'; limits are found by bisection, and are up to 1.5 % too low",
-      .columns = {{"kind", "", ""},
-                  {"subject", "", ""},
-                  {"setting", "", ""},
-                  {"value", "", "see unit"},
-                  {"unit", "", ""},
-                  {"times", "", "1"},
-                  {"metric", "", ""},
-                  {"bound", "", "that of the metric"},
-                  {"words", "", ""},
-                  {"scenario", "", ""},
-                  {"changes", "", ""}},
-      .rows = {},
-      .notes = {}};
+  analysis::Sheet sheet{.key = "claims",
+                        .title = {},
+                        .method =
+                            "you can check each claim with 'nines run'; limits are found by bisection and "
+                            "can be up to 1.5 % too low",
+                        .columns = {{"kind", "", ""},
+                                    {"subject", "", ""},
+                                    {"setting", "", ""},
+                                    {"value", "", "see unit"},
+                                    {"unit", "", ""},
+                                    {"times", "", "1"},
+                                    {"metric", "", ""},
+                                    {"bound", "", "that of the metric"},
+                                    {"words", "", ""},
+                                    {"scenario", "", ""},
+                                    {"changes", "", ""}},
+                        .rows = {},
+                        .notes = {}};
   for (const Claim& one : advice.claims) {
     const auto of_setting = [&](double number) {
       return analysis::Cell{"", one.setting.empty() ? std::nullopt : std::optional(number)};

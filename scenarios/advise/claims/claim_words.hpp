@@ -11,8 +11,9 @@ namespace nines::scenarios {
 
 // `needs` are those that the design was sized for.
 std::string claim_said(const Claim& claim,
-                       const Needs& needs);  // "the usual load passes 24,100 instances a day (then ...)"
-std::string shortage_said(const Claim& limit, const Needs& needs);  // "the storage's disks are too small"
+                       const Needs& needs);  // "the normal load exceeds 24,100 instances a day (...)"
+std::string shortage_said(const Claim& limit,
+                          const Needs& needs);  // "the secondary storage runs out of disk"
 std::vector<std::string> limits_said(const std::vector<Claim>& claims, const Needs& needs);
 analysis::AnswerLine reserves_line(const Advice& advice);
 

@@ -35,9 +35,10 @@ bool are_fast_enough(const ClientChoice& choice, const Needs& needs) {
 std::string saving_said(ClientWait before, ClientWait after) {
   const auto said = [](Duration time) { return analysis::time_said(seconds(time)); };
   if (after.all == before.all)
-    return fmt::format("requests leave a dead server within {}, not {}", said(after.requests),
+    return fmt::format("requests move off a dead server within {} instead of {}", said(after.requests),
                        said(before.requests));
-  return fmt::format("it leaves a dead server within {}, not {}", said(after.all), said(before.all));
+  return fmt::format("the client moves off a dead server within {} instead of {}", said(after.all),
+                     said(before.all));
 }
 
 ClientChoice behind_proxy(ClientChoice choice) {
@@ -63,14 +64,14 @@ std::string plan_via(const Needs& needs, ClientChoice& choice, std::vector<std::
   if (choice.via.fails_over_after > 0ns && !keeps_rto(wait_at_region(choice), needs)) {
     choice.via.fails_over_after = fast_address_failover;
     failover = ", failsOverAfter: " + seconds_value(fast_address_failover);
-    steps.push_back(
-        fmt::format("use a global load balancer that leaves a lost region within {:g} s (not on the bill)",
-                    seconds(fast_address_failover)));
+    steps.push_back(fmt::format(
+        "use a global load balancer that fails over from a lost region within {:g} s (cost not included)",
+        seconds(fast_address_failover)));
   }
   if (!need_proxy(choice, needs)) return failover.empty() ? "" : "via: {kind: global" + failover + '}';
   choice = behind_proxy(choice);
   steps.push_back(
-      fmt::format("use a proxy that removes a dead or frozen server within {:g} s (not on the bill)",
+      fmt::format("use a proxy that removes a dead or frozen server within {:g} s (cost not included)",
                   seconds(choice.via.removes_after)));
   return "via: {kind: proxy, findsFrozen: true" + failover + '}';
 }
@@ -78,7 +79,7 @@ std::string plan_via(const Needs& needs, ClientChoice& choice, std::vector<std::
 }  // namespace
 
 ClientPlan client_plan(const Needs& needs, std::size_t regions) {
-  constexpr const char* none_known = "a setting that makes clients fast enough: none known";
+  constexpr const char* none_known = "no known setting makes clients recover fast enough";
   const Product& product = product_of(needs);
   if (needs.start) return {};
   if (!product.has_timers_of_library()) {
@@ -100,7 +101,7 @@ ClientPlan client_plan(const Needs& needs, std::size_t regions) {
   }
   if (const std::string remedy = remedy_for_giving_up(choice); !remedy.empty()) {
     keys.emplace_back("maxReconnects: -1");
-    steps.push_back(remedy + ", or it gives up in a long outage");
+    steps.push_back(remedy + ", or the client gives up during a long outage");
   }
   if (!are_fast_enough(choice, needs)) steps.emplace_back(none_known);
   return {keys.empty() ? "" : fmt::format("{{{}}}", fmt::join(keys, ", ")),

@@ -111,7 +111,7 @@ std::string HelmFile::text(std::vector<std::string> head) const {
   std::vector<std::string> tasks{"Replace every FILL-IN."};
   if (!secret_keys_.empty()) tasks.push_back(fmt::format("Create the Secret {} with the keys {}.", secret_name, fmt::join(secret_keys_, ", ")));
   tasks.insert(tasks.end(), tasks_.begin(), tasks_.end());
-  head.insert(head.end(), {"", "What you must still do. The figures assume all of it."});
+  head.insert(head.end(), {"", "You still need to do the following. The figures assume that you have done all of it."});
   for (const std::string& task : tasks) {
     std::istringstream lines(analysis::wrapped(safe_line(task), "  ", columns).replace(0, 1, "*"));
     for (std::string line; std::getline(lines, line);) head.push_back(line);

@@ -32,7 +32,7 @@ void set_replicas(const HelmDesign& design, const std::string& section, const Co
               {{"weight", "100"},
                {"podAffinityTerm",
                 fmt::format("{{topologyKey: topology.kubernetes.io/zone, labelSelector: {{matchLabels: {{app.kubernetes.io/component: {}}}}}}}", label)}});
-  file.ask(fmt::format("After a node or a zone was away, restart {} or let a descheduler spread its pods. Kubernetes does not move them back.", section));
+  file.ask(fmt::format("After a node or zone outage, restart {} or let a descheduler spread its pods. Kubernetes does not move them back.", section));
 }
 
 // A program runs in as many regions as it has replicas, if its pool has nodes there.
@@ -89,7 +89,7 @@ void add_bundled_keycloak(const HelmDesign& design, const Component* keycloak, H
   file.set("identityKeycloak.enabled", "true", "Not for production: see the list above.");
   // docs.camunda.io, "Install Bitnami enterprise images".
   file.ask(
-      fmt::format("Camunda provides the chart's own Keycloak and PostgreSQL only for development and tests. For production, run Keycloak{} by its "
+      fmt::format("Camunda provides the chart's own Keycloak and PostgreSQL only for development and tests. For production, run Keycloak{} using its "
                   "operator, or use your own OIDC provider.",
                   with_replicas(design, keycloak)));
   if (keycloak != nullptr && keycloak->spec.replicas > 1) {
@@ -97,7 +97,7 @@ void add_bundled_keycloak(const HelmDesign& design, const Component* keycloak, H
     file.spread_over_zones("identityKeycloak", "app.kubernetes.io/component: keycloak");
   }
   if (const Component* database = design.component("managementDatabase"); has_bundled_database(design) && database != nullptr && database->spec.replicas > 1)
-    file.ask(fmt::format("The chart runs PostgreSQL once. Replace it by one{}.", with_replicas(design, database)));
+    file.ask(fmt::format("The chart runs a single PostgreSQL instance. Replace it with a database{}.", with_replicas(design, database)));
   place_program(design, "identityKeycloak", keycloak, file);
   file.set("identityKeycloak.auth",
            fmt::format("{{existingSecret: {}, passwordSecretKey: {}}}", HelmFile::secret_name, file.secret_key("identity-keycloak-admin-password")));
@@ -162,7 +162,7 @@ void add_log_in(const HelmDesign& design, HelmFile& file) {
   const Component* identity = design.component("managementIdentity");
   enable_program(design, "identity", identity, file, identity != nullptr ? "" : "The chart needs it, although the scenario has none.");
   if (identity != nullptr && design.in_each_region(identity->spec.replicas) > 1)
-    file.ask(fmt::format("The chart runs Management Identity once, and the scenario {} times.", identity->spec.replicas));
+    file.ask(fmt::format("The chart runs one replica of Management Identity, but the scenario has {}.", identity->spec.replicas));
   for (int region = file.programs.back().regions; region < design.regions; ++region)
     file.overrides[region].emplace_back("global.identity.service.url=http://camunda-identity.FILL-IN-namespace-0.svc.cluster.local:80");
   place_program(design, "identity", identity, file);
@@ -174,15 +174,15 @@ void add_log_in(const HelmDesign& design, HelmFile& file) {
 }
 
 void add_optimize_values(const HelmDesign& design, const Component& optimize, HelmFile& file) {
-  file.set("optimize.partitionCount", helm_string(std::to_string(design.cluster.partitions)), "Optimize imports only so many partitions.");
+  file.set("optimize.partitionCount", helm_string(std::to_string(design.cluster.partitions)), "Optimize imports only this many partitions.");
   place_program(design, "optimize", &optimize, file);
   file.set_secret("global.identity.auth.optimize", "identity-optimize-client-token");
   file.set_variable("optimize", "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_PROCESS_DATA_CLEANUP_ENABLED", "true");
   file.set_variable("optimize", "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_TTL", fmt::format("P{}D", whole_days(design.optimize_retention)));
   file.set("orchestration.retention", fmt::format("{{enabled: true, minimumAge: {}}}", optimize_records_age),
-           "Of the records that wait for Optimize. Assumed.");
+           "Applies to the records that Optimize imports. Assumed.");
   file.programs.push_back({"optimize", 1});
-  if (optimize.spec.replicas > 1) file.ask(fmt::format("The chart runs Optimize once, and the scenario {} times.", optimize.spec.replicas));
+  if (optimize.spec.replicas > 1) file.ask(fmt::format("The chart runs one replica of Optimize, but the scenario has {}.", optimize.spec.replicas));
 }
 
 // Its pods keep the chart's resources, whose sum the advice assumes. Since 8.10, it is part of Camunda Hub.
@@ -209,7 +209,8 @@ void add_helm_programs(const HelmDesign& design, HelmFile& file) {
   for (const std::string name : {"gateway", "operate", "tasklist", "identity"}) {
     const Component* part = design.component(name);
     if (part == nullptr && name != "gateway") file.set("orchestration.profiles." + name, "false");
-    if (part != nullptr && part->spec.runs != Runs::brokers) file.ask("The chart runs " + name + " in the brokers, and the scenario does not.");
+    if (part != nullptr && part->spec.runs != Runs::brokers)
+      file.ask("The chart runs " + name + " inside the brokers, but the scenario runs it separately.");
   }
   const Component* connectors = design.component("connectors");
   const bool has_connectors = connectors != nullptr && connectors->spec.runs == Runs::process;

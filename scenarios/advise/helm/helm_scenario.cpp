@@ -120,7 +120,7 @@ std::string scenario_of_values(const std::string& values_file, const Scenario& s
   for (FileKey& key : expectations_of_values(scenario)) keys.push_back(std::move(key));
   std::string text =
       "# The cluster as the Helm values describe it. Run this file after each change of the values, for example in CI.\n"
-      "# Its bill has only what the values describe.\n";
+      "# Its bill includes only what the values describe.\n";
   for (const FileKey& key : keys) text += key.name + ": " + key.value + '\n';
   return text;
 }

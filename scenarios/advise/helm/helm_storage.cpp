@@ -58,7 +58,7 @@ void add_zone_awareness(const HelmDesign& design, const HelmStore& store, const 
   disk.size_bytes = store.disk_bytes;
   file.set("elasticsearch.master.persistence.storageClass",
            add_zonal_claims(design, "{{ include `elasticsearch.master.fullname` .Subcharts.elasticsearch }}", zones, disk, file),
-           "No such class exists: each node needs a claim in global.extraManifests.");
+           "This class does not exist, so each node needs a claim in global.extraManifests.");
   const std::string scripts = "/opt/bitnami/scripts/elasticsearch";  // The image's entry point and command.
   file.set("elasticsearch.master.command", "[bash, -c]");
   file.set("elasticsearch.master.args", fmt::format("['export ZONE=zone-$((${{MY_POD_NAME##*-}} % {0})); exec {1}/entrypoint.sh {1}/run.sh']",
@@ -73,7 +73,7 @@ void add_bundled_elasticsearch(const HelmDesign& design, const HelmStore& store,
   // docs.camunda.io, "Install Bitnami enterprise images".
   file.ask(
       "Camunda provides the chart's own Elasticsearch only for development and tests, and 8.10 drops it. For production, run one with the nodes, "
-      "sizes and zones of the section 'elasticsearch' by the operator ECK or as a managed service, and connect the chart to it.");
+      "sizes and zones of the section 'elasticsearch' with the ECK operator or as a managed service, and connect the chart to it.");
   file.set("elasticsearch.master.replicaCount", std::to_string(store.nodes));
   file.set("elasticsearch.master.resources.requests", helm_resources(store.request));
   file.set("elasticsearch.master.resources.limits", helm_resources({store.cpu_limit, store.request.memory_bytes}));
@@ -82,7 +82,7 @@ void add_bundled_elasticsearch(const HelmDesign& design, const HelmStore& store,
   if (store.disk_bytes > 0)
     file.set("elasticsearch.master.persistence.size", helm_size(store.disk_bytes));
   else
-    file.ask("Set elasticsearch.master.persistence.size: the scenario does not size it.");
+    file.ask("Set elasticsearch.master.persistence.size, because the scenario gives no size.");
   file.set("elasticsearch.master.nodeSelector", design.selector(store.pool));
   if (design.pool(store.pool).nodes < store.nodes * store.regions) file.set("elasticsearch.master.podAntiAffinityPreset", "soft");
   const PodZones zones = zones_in_turn(design.pool(store.pool), store.nodes);
@@ -93,7 +93,7 @@ void add_bundled_elasticsearch(const HelmDesign& design, const HelmStore& store,
   } else {
     file.set("elasticsearch.master.persistence.storageClass", helm_string("FILL-IN-" + design.pool(store.pool).disk.type));
     file.spread_over_zones("elasticsearch.master", "app.kubernetes.io/name: elasticsearch, app.kubernetes.io/component: master");
-    if (shares_zones(zones)) file.ask("Give Elasticsearch shard allocation awareness by zone.");
+    if (shares_zones(zones)) file.ask("Enable shard allocation awareness by zone in Elasticsearch.");
   }
   if (design.is_on_openshift) {
     file.set("elasticsearch.sysctlImage.enabled", "false", "It would need a privileged container.");

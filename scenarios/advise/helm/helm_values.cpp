@@ -22,13 +22,13 @@
 namespace nines::scenarios {
 namespace {
 
-constexpr const char* uneven_layout = "the chart puts all brokers on one node pool and deals replicas round-robin, and this scenario does not";
+constexpr const char* uneven_layout = "the chart puts all brokers on one node pool and assigns replicas round-robin, but this scenario does not";
 
 auto no_values(const std::string& reason) { return fail(Place{}, "--helm cannot write values: " + reason); }
 
 Result<void> check_helm_chart(const Product& product, const std::string& profile, bool has_pods) {
   if (product.chart != "8.8" && product.chart != "8.9" && product.chart != "8.10")
-    return no_values("it knows the charts of camunda-8.8, camunda-8.9 and camunda-8.10, and the profile is " + profile);
+    return no_values("it supports the charts of camunda-8.8, camunda-8.9 and camunda-8.10, but the profile is " + profile);
   if (!has_pods) return no_values("the chart needs the platform kubernetes or openshift");
   return {};
 }
@@ -55,10 +55,11 @@ Result<void> check_helm_layout(const HelmDesign& design) {
                           std::all_of(cluster.shares.begin(), cluster.shares.end(), is_region);
   if (cluster.pools.size() > 1 || (cluster.placement != Placement::round_robin && !has_shares)) return no_values(uneven_layout);
   if (cluster.brokers % design.regions != 0 && !has_shares)
-    return no_values(fmt::format("the values start as many brokers in each region, and the design has {} in {} regions", cluster.brokers, design.regions));
+    return no_values(fmt::format("the values start the same number of brokers in each region, but the design has {} in {} regions", cluster.brokers,
+                                 design.regions));
   if (cluster.replication < design.regions && design.has_named_zones())
-    return no_values(fmt::format("each region needs a replica, and the design has {} in {} regions", cluster.replication, design.regions));
-  if (cluster.learners + cluster.witnesses > 0) return no_values("the chart has neither learners nor witnesses");
+    return no_values(fmt::format("each region needs a replica, but the design has {} in {} regions", cluster.replication, design.regions));
+  if (cluster.learners + cluster.witnesses > 0) return no_values("the chart supports neither learners nor witnesses");
   return {};
 }
 
@@ -80,14 +81,14 @@ void add_broker_sizes(const HelmDesign& design, const NodePool& pool, HelmFile& 
   const int replicas = (cluster.partitions * cluster.replication + cluster.brokers - 1) / cluster.brokers;
   const int cores = cluster.cpu_limit > 0 ? static_cast<int>(std::ceil(cluster.cpu_limit)) : pool.machine.cores;
   const std::string threads = helm_string(std::to_string(std::max(2, std::min(cores, replicas))));
-  file.set("orchestration.clusterSize", helm_string(std::to_string(cluster.brokers)), design.regions > 1 ? "In all regions together." : "");
+  file.set("orchestration.clusterSize", helm_string(std::to_string(cluster.brokers)), design.regions > 1 ? "The total across all regions." : "");
   file.set("orchestration.partitionCount", helm_string(std::to_string(cluster.partitions)));
   file.set("orchestration.replicationFactor", helm_string(std::to_string(cluster.replication)));
   file.set("orchestration.cpuThreadCount", threads, "One for each vCPU or each replica, whichever are fewer; at least 2.");
   file.set("orchestration.ioThreadCount", threads);
   file.set("orchestration.resources.requests", helm_resources(cluster.request));
   file.set("orchestration.resources.limits", helm_resources({cluster.cpu_limit, broker_memory_limit(design, pool, replicas)}),
-           cluster.cpu_limit > 0 ? "" : "null removes the chart's CPU limit: a broker may use its whole node.");
+           cluster.cpu_limit > 0 ? "" : "null removes the chart's CPU limit, so a broker may use its whole node.");
   if (cluster.compression != Compression::none)
     file.set_variable("orchestration", "ZEEBE_BROKER_CLUSTER_MESSAGECOMPRESSION", cluster.compression == Compression::gzip ? "GZIP" : "SNAPPY");
 }
@@ -133,7 +134,7 @@ void ask_for_operations(const HelmDesign& design, HelmFile& file) {
   if (operations.standby)
     file.ask(operations.standby->kind == Standby::Kind::cold ? "Keep a plan to install the cluster in " + there + " after the loss of its own region."
                                                              : "Keep a second installation ready in " + there + ", and restore each backup there.");
-  if (operations.failover) file.ask("Practise the failover: if a region is lost, the cluster stops until people remove its brokers.");
+  if (operations.failover) file.ask("Practise the failover. If a region is lost, the cluster stops until operators remove its brokers.");
 }
 
 // If the secondary storage is relational, Keycloak uses the same database. One task then covers both.
@@ -144,7 +145,7 @@ void ask_for_promotion(const HelmDesign& design, HelmFile& file) {
     if (failover.by == By::automatic)
       file.ask(fmt::format("Automate the promotion of the database's standby. It must accept writes within {} after the loss of {}.", time, place));
     else if (failover.by == By::hand)
-      file.ask(fmt::format("Practise the promotion of the database's standby. After the loss of {}, operators have {} for it.", place, time));
+      file.ask(fmt::format("Practise the promotion of the database's standby. After the loss of {}, operators must complete it within {}.", place, time));
   };
   for (const char* name : {"secondaryStorage", "managementDatabase", "database"}) {
     const Component* component = design.component(name);
@@ -205,7 +206,7 @@ Result<std::string> values_text(const HelmDesign& design, const HelmOrigin& orig
   if (design.component("secondaryStorage") != nullptr)
     add_helm_storage(design, file);
   else
-    file.ask("Configure the secondary storage, or switch it off: the scenario describes none. 'nines advise FILE --helm' sizes one.");
+    file.ask("Configure the secondary storage, or switch it off. The scenario does not describe one. 'nines advise FILE --helm' sizes one.");
   if (design.cluster.has_services)
     add_helm_programs(design, file);
   else
@@ -258,13 +259,14 @@ Result<void> check_helm_needs(const Needs& needs, const Catalogs& catalogs) {
 Result<std::string> helm_values(const Advice& advice, const Catalogs& catalogs) {
   const Needs& needs = advice.needs;
   if (const auto checked = check_helm_needs(needs, catalogs); !checked) return fail(checked.error());
-  if (!advice.whole) return no_values("the parts next to the brokers could not be sized; the scenario needs a load in process instances");
+  if (!advice.whole) return no_values("the services other than the brokers could not be sized. The scenario needs a load in process instances");
   const Design& whole = advice.whole->design;
   const Scenario& scenario = advice.whole->evaluation->scenario();
   HelmDesign design = helm_design_of(scenario, scenario.clusters[needs.start ? needs.start->index : 0]);
   if (whole.site.has_small_third && !design.has_named_zones())
     return no_values(
-        "before 8.10, the chart starts as many brokers at each site, and the small third site has fewer; --without sites=3 leaves such designs out");
+        "before 8.10, the chart starts the same number of brokers at each site, but the small third site has fewer. Use --without sites=3 to exclude "
+        "such designs");
   if (design.component("secondaryStorage") == nullptr) return no_values("the scenario describes no secondary storage under components");
   design.storage = whole.installation->storage;
   design.reports = whole.installation->reports;
@@ -277,7 +279,7 @@ Result<std::string> helm_values(const Advice& advice, const Catalogs& catalogs) 
 
 Result<void> check_helm_product(const Scenario& scenario) {
   if (scenario.clusters.size() > 1)
-    return no_values("the scenario has several clusters; 'nines advise FILE --cluster NAME --helm' writes those of one");
+    return no_values("the scenario has several clusters. 'nines advise FILE --cluster NAME --helm' writes the values for one of them");
   const Cluster& cluster = scenario.clusters.front();
   return check_helm_chart(product_of(cluster), cluster.profile_name, runs_on_kubernetes(scenario));
 }

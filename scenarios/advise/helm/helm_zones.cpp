@@ -158,7 +158,7 @@ void add_helm_regions(const HelmDesign& design, HelmFile& file) {
     file.set("global.multiregion.regionId", "0", "The commands above change it for the other regions.");
   }
   design.set_broker_variable("CAMUNDA_CLUSTER_MEMBERSHIP_PROBETIMEOUT", "ZEEBE_BROKER_CLUSTER_MEMBERSHIP_PROBETIMEOUT", "1s", file,
-                             "With the default, brokers take those of other regions for dead.");
+                             "With the default, brokers in other regions are wrongly considered dead.");
   const Duration timeout = std::max(design.cluster.profile.snapshots.timeout, snapshot_timeout_across_regions);
   design.set_broker_variable("CAMUNDA_CLUSTER_RAFT_SNAPSHOTREQUESTTIMEOUT", "ZEEBE_BROKER_EXPERIMENTAL_RAFT_SNAPSHOTREQUESTTIMEOUT",
                              fmt::format("{}ms", timeout / 1ms), file);
@@ -166,7 +166,7 @@ void add_helm_regions(const HelmDesign& design, HelmFile& file) {
       "Create the namespaces, with a different name in each region and the same Secrets. Pods must resolve and reach the pods of the other "
       "regions.");
   const Duration moves = product_of(design.cluster).client.via.fails_over_after;
-  file.ask("A client has one address. Set up DNS failover or a global load balancer that leads it out of a lost region" +
+  file.ask("A client has one address. Set up DNS failover or a global load balancer that redirects it away from a lost region" +
            (moves > 0ns ? fmt::format(" within {:g} s.", seconds(moves)) : "."));
   file.ask("Each region has its own disruption budget, so maintain one region at a time.");
 }
@@ -228,7 +228,7 @@ void add_broker_disks(const HelmDesign& design, HelmFile& file) {
   const std::string set_name =
       std::string("{{ include `orchestration.fullname` . }}") + (is_zone_aware(design) ? "-{{ .Values.orchestration.partitioning.zone }}" : "");
   file.set("orchestration.pvcStorageClassName", add_zonal_claims(design, set_name, design.broker_zones, disk, file),
-           "No such class exists: a broker without a claim waits.");
+           "This class does not exist, so a broker without a claim waits.");
   file.ask(
       "The volume claims in global.extraManifests pin each broker to its zone, so that the replicas of a partition are in different zones. They work "
       "only in a new installation. Add a claim for each broker that you add, in the next zone.");

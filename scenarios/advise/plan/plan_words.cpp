@@ -34,7 +34,7 @@ std::vector<std::string> sizes_said(const Design& design, const Needs& needs) {
       all.push_back(fmt::format("{} on {} x {} with disks of {} GiB", storage_called(*store), store->nodes,
                                 on(store->machine, store->vcpus), store->disk_gib));
   if (design.installation->storage)
-    all.push_back("the other programs on " + programs_place(*design.installation));
+    all.push_back("the other services on " + programs_place(*design.installation));
   return all;
 }
 
@@ -71,13 +71,13 @@ std::string running_out_said(const PlannedYear& year_of_plan, const Advice& advi
   if (months > horizon_months) return "nothing runs out within ten years";
   const std::string step = step_after(year_of_plan, advice);
   return fmt::format("in {:.0f} months, {}{}", months, shortage_said(*limit, advice.needs),
-                     step.empty() ? ": plan again before that" : ": by then, have " + step);
+                     step.empty() ? ". Plan again before then" : ". Before then, upgrade to " + step);
 }
 
 }  // namespace
 
 std::string growth_said(const Needs& needs) {
-  return needs.growth ? fmt::format(", growing {:g} % a year", 100 * *needs.growth) : "";
+  return needs.growth ? fmt::format(", growing {:g} % per year", 100 * *needs.growth) : "";
 }
 
 std::string grown_load_said(const Needs& needs) {
@@ -128,9 +128,10 @@ std::vector<std::string> plan_warnings(const Advice& advice) {
   const Needs& needs = advice.needs;
   std::vector<std::string> all;
   if (const int missing = advice.plan.back().number + 1; missing <= planned_years)
-    all.push_back(fmt::format(
-        "The plan ends early: no enlargement of this design meets the requirements in year {}, with {}.",
-        missing, load_said(at_end_of_year(needs, missing))));
+    all.push_back(
+        fmt::format("The plan ends early, because no larger version of this design meets the requirements in "
+                    "year {}, with {}.",
+                    missing, load_said(at_end_of_year(needs, missing))));
   const auto is_too_dear = [&](const PlannedYear& one) {
     return needs.budget && one.candidate.figures.cost > cost::value_of(needs.budget->micros);
   };
@@ -144,7 +145,8 @@ analysis::Sheet plan_sheet(const Advice& advice) {
   analysis::Sheet sheet{
       .key = "plan",
       .title = {},
-      .method = "each year is sized and billed for the load at its end; months count from today",
+      .method =
+          "each year is sized and priced for the load at the end of that year; months are counted from today",
       .columns = {{"year", "", "1"},
                   {"load", "", "1/s"},
                   {"sizes", "", ""},

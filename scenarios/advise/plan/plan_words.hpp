@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-std::string growth_said(const Needs& needs);  // ", growing 40 % a year"; empty without growth.
+std::string growth_said(const Needs& needs);  // ", growing 40 % per year"; empty without growth.
 // "The load is 300,000 instances a day now, and 480,000 after a year (60 % growth)." Empty without growth.
 std::string grown_load_said(const Needs& needs);
 analysis::AnswerLine next_step_line(const Advice& advice);

@@ -32,8 +32,9 @@ double deciding_cost(const Candidate& design) {
 Result<Needs> Adviser::of_first_year(Needs needs, const Catalogs& catalogs, const Options& options) {
   if (!needs.growth) return needs;
   if (needs.start)
-    return fail(Place{},
-                "--growth plans a new installation: for a scenario, give the future load with --load");
+    return fail(
+        Place{},
+        "--growth only plans a new installation. For an existing scenario, set the future load with --load");
   settle_product(needs, catalogs);
   settle_load(needs);
   needs.lasting.reset();
@@ -64,7 +65,7 @@ std::optional<Alternative> Adviser::best_of_platform() {
   if (!design) return std::nullopt;
   const Candidate best = confirmed(*design);
   const std::string objection =
-      best.verdict.is_met() ? "It has too little reserve." : analysis::verdict_said(best.verdict);
+      best.verdict.is_met() ? "It has too little margin." : analysis::verdict_said(best.verdict);
   return Alternative{option_title(best.design, needs_),
                      best,
                      scenario_text(needs_, offer_, best.design),

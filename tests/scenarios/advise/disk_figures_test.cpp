@@ -19,7 +19,7 @@ TEST(AdvisedDisk, HoldsTheHoursThatTheFileNames) {
       .needs = {.region = "eu-central-1", .machine = "m6i.2xlarge", .per_s = 200, .only = {"brokers=3", "zones=3", "partitions=6", "copies=3"}}};
   const std::string text = advice_for(request).value().scenario;
   std::smatch said;
-  ASSERT_TRUE(std::regex_search(text, said, std::regex("size: ([0-9]+)Gi.*# It holds ([0-9]+) hours of log without exports"))) << text;
+  ASSERT_TRUE(std::regex_search(text, said, std::regex("size: ([0-9]+)Gi.*# The disk holds ([0-9]+) hours of log without exports"))) << text;
   const auto with_disk = [&](int gib) {
     const Setting size{"topology.nodePools.brokers.disk.size", std::to_string(gib) + "Gi"};
     return read_scenario(text, "advice.yaml", embedded_catalogs(), {size}).value();

@@ -52,7 +52,7 @@ TEST(Preference, TheAdviceNamesTheCheaperDesignThatItPassesOver) {
   ASSERT_TRUE(advice.is_simplest);
   const Reason& cheaper = advice.reasons.front();
   const double price = advice.choice.value().figures.cost;
-  EXPECT_THAT(cheaper.words, testing::StartsWith("Slightly: "));
+  EXPECT_THAT(cheaper.words, testing::StartsWith("Slightly. "));
   EXPECT_LT(cheaper.cost.value_or(price), price);
   EXPECT_LE(price, (1 + price_of_simplicity) * cheaper.cost.value_or(0));
 }

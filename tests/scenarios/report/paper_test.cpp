@@ -106,13 +106,13 @@ TEST_F(ComparisonPaper, LeavesATradeOffToTheReaderIfNothingIsExpected) {
 TEST_F(ComparisonPaper, WarnsIfTheFirstBillCoversLess) {
   add("bare", 100, 40);
   add("complete", 300, 40, "costs: {services: {load-balancer: 1}}");
-  EXPECT_THAT(paper().alarms, ElementsAre(HasSubstr("The bill of bare leaves out what that of complete includes: load balancers")));
+  EXPECT_THAT(paper().alarms, ElementsAre(HasSubstr("The bill of bare leaves out items that the bill of complete includes: load balancers")));
 }
 
 TEST_F(ComparisonPaper, NamesTheDesignsThatGetNoColumn) {
   for (const char* name : {"a", "b", "c", "d", "e", "f"}) add(name, 100, 40);
   EXPECT_EQ(paper().options.size(), most_paper_options);
-  EXPECT_THAT(paper().notes, ElementsAre(HasSubstr("without a column: f.")));
+  EXPECT_THAT(paper().notes, ElementsAre(HasSubstr("not shown in the tables: f.")));
 }
 
 TEST_F(ComparisonPaper, IsStoredWithAnAdviceAndAbsentInEarlierResults) {
@@ -124,7 +124,7 @@ TEST_F(ComparisonPaper, IsStoredWithAnAdviceAndAbsentInEarlierResults) {
   advice.paper = std::make_shared<const Paper>(paper());
   const std::string again = paper_json(*read_advice(stored_text(advice)).paper);
   EXPECT_EQ(again, paper_json(*advice.paper));
-  EXPECT_THAT(again, HasSubstr("Which requests fail, and which data are lost"));
+  EXPECT_THAT(again, HasSubstr("Failed requests and data loss"));
   EXPECT_EQ(paper_from("{}").losses_title, "Mean time to recover, and data lost");
 }
 
