@@ -50,7 +50,7 @@ std::string subject_of(const ChangedSetting& changed) {
       {"operations.backup", "backups"},
       {"costs.backups", "backups"},
       {"operations.failover", "failover between regions"},
-      {"operations.coverage", "the hours in which people work"},
+      {"operations.coverage", "the on-call hours"},
       {"operations.rebalance", "rebalancing"},
       {"operations.platform", "the platform"},
       {"operations", "operations"},
@@ -66,7 +66,7 @@ std::string subject_of(const ChangedSetting& changed) {
     return has(".faults")                 ? "the failures"
            : is_new_pool || has(".nodes") ? number_of_machines
            : has(".zones")                ? "regions and zones"
-                                          : "the type of machines";
+                                          : "the machine type";
   }
   if (has(".topics.")) return "the topics";
   if (has(".profile") || has(".raft")) return "the product, its version or its timers";
@@ -190,7 +190,7 @@ std::optional<analysis::Sheet> bill_difference(const Scenario& base, const Scena
   const std::string unit = before->bill.currency + "/month";
   analysis::Sheet sheet{
       .key = "bill_difference",
-      .title = "The bill of a month, in " + before->bill.currency,
+      .title = "Monthly bill, in " + before->bill.currency,
       .method = "exact arithmetic; items that cost the same are left out",
       .columns = {{"category", "category", ""}, {"what", "what", ""}, {"base", "base", unit}, {"head", "head", unit}, {"difference", "difference", unit}},
       .rows = {},
@@ -214,8 +214,7 @@ std::optional<analysis::Sheet> bill_difference(const Scenario& base, const Scena
   for (const auto& [side, priced] : {std::pair("base", &*before), std::pair("head", &*after)}) {
     if (!priced->missing.empty())
       sheet.notes.push_back(std::string("The bill of ") + side + " is a lower bound: " + no_price_for(priced->bill.gaps) + ".");
-    if (priced->approximate)
-      sheet.notes.push_back(std::string("The bill of ") + side + " is approximate: some prices are those of the nearest region.");
+    if (priced->approximate) sheet.notes.push_back(std::string("The bill of ") + side + " is approximate: some prices come from the nearest region.");
   }
   return sheet;
 }

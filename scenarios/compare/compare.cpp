@@ -51,10 +51,10 @@ struct Line {
   const Metric* cost(const char* own) const { return analysis::find(judged->metrics, own); }
 };
 
-// "; but NAME is less safe: if a zone fails, ...". Empty if `chosen` gives up nothing against `other`.
+// ", but NAME is less safe: if a zone fails, ...". Empty if `chosen` gives up nothing against `other`.
 std::string but_less_safe(const Line& chosen, const Line& other, const std::string& name = "it") {
   const std::string clauses = given_up_said(chosen.standing(), other.standing());
-  return clauses.empty() ? clauses : "; but " + name + " is less safe: " + clauses;
+  return clauses.empty() ? clauses : ", but " + name + " is less safe: " + clauses;
 }
 
 // The prefixes of metric names, one for each cluster of an answer.
@@ -80,7 +80,7 @@ analysis::Cell binding(const Metric* metric) { return {metric != nullptr && metr
 
 analysis::Sheet availability(const std::vector<Line>& lines) {
   analysis::Sheet sheet{.key = "availability",
-                        .title = "How available",
+                        .title = "Availability",
                         .method = "intervals: 95 %",
                         .columns = {{"scenario", "scenario", ""},
                                     {"nines", "nines", "nines"},
@@ -99,7 +99,7 @@ analysis::Sheet availability(const std::vector<Line>& lines) {
 analysis::Sheet load(const std::vector<Line>& lines) {
   analysis::Sheet sheet{.key = "load",
                         .title = "Throughput and latency",
-                        .method = "bottleneck law; over the years: simulated",
+                        .method = "throughput is that of the bottleneck; the column 'over the years' is simulated",
                         .columns = {{"scenario", "scenario", ""},
                                     {"healthy", "healthy", "1/s"},
                                     {"binding", "binds", ""},
@@ -142,7 +142,7 @@ std::optional<std::vector<analysis::Choice>> choices(const std::vector<Line>& li
     all.push_back({.cost = *cost->value, .downtime = *downtime->value});
   }
   if (units.size() > 1) {
-    why_not = "the bills are in different currencies" + as_hint(": 'costs: {currency: ..., exchange: ...}' brings them together");
+    why_not = "the bills are in different currencies" + as_hint(": 'costs: {currency: ..., exchange: ...}' converts them");
     return std::nullopt;
   }
   return all;
@@ -167,9 +167,9 @@ analysis::Sheet price(const std::vector<Line>& lines) {
   const Metric* downtime_cost = lines.empty() ? nullptr : lines.front().cost(named::cost_downtime);
   analysis::Sheet sheet{
       .key = "price",
-      .title = "At what price",
+      .title = "Cost",
       .method =
-          "cheapest first; the extra cost for each minute saved refers to the next cheaper design that is worth its price, and is given only if "
+          "cheapest first; the extra cost per minute saved is relative to the next cheaper design that is worth its price, and is shown only if "
           "the difference in downtime is significant",
       .columns = {{"scenario", "scenario", ""},
                   {"cost", "a month", money + "/month"},
@@ -196,14 +196,15 @@ analysis::Sheet price(const std::vector<Line>& lines) {
   };
   if (!all) {
     for (const Line& line : lines) row(line, {}, "-");
-    sheet.notes.push_back("No cost for each minute saved: " + why_not.text + '.');
+    sheet.notes.push_back("The cost per minute saved is not known: " + why_not.text + '.');
     return sheet;
   }
   for (const Worth& one : worth(*all, avoided_between(lines))) {
     const Line& line = lines[one.index];
     if (one.beaten)
       row(line, one,
-          "beaten by " + lines[*one.beaten].name + (one.beyond_doubt ? "" : ", not beyond doubt") + but_less_safe(lines[*one.beaten], line, "that"));
+          "beaten by " + lines[*one.beaten].name + (one.beyond_doubt ? "" : ", within the uncertainty") +
+              but_less_safe(lines[*one.beaten], line, "that"));
     else if (!one.against)
       row(line, one, "the cheapest");
     else if (!one.beyond_doubt)
@@ -263,7 +264,7 @@ void add_load_alarm(const Line& line, analysis::ShortAnswer& answer) {
   if (met != nullptr && met->value == 0)
     answer.alarms.push_back(analysis::plain(line.name) + " is too small for its load.");
   else if (met != nullptr && analysis::is_often_overloaded(line.find(named::uptime_all), met))
-    answer.alarms.push_back(analysis::plain(line.name) + " carries its load only " + analysis::percent_up(*met->value) + " of the time.");
+    answer.alarms.push_back(analysis::plain(line.name) + " sustains its load only " + analysis::percent_up(*met->value) + " of the time.");
 }
 
 // The scorecards side by side, and the yearly total if a design has one.
@@ -294,9 +295,9 @@ const Scenario* with_downtime_cost(const std::vector<Line>& lines) {
 std::string worth_sentence(const Line& better, const Line& worse, double extra, const std::string& currency) {
   const auto hours = [](const Line& line) { return charged_hours(nullptr, line.side->metrics).value_or(Metric{}).value.value_or(0); };
   const double saved = hours(worse) - hours(better);
-  if (saved <= 0) return "It does not let fewer requests fail, so no cost of downtime pays for it.";
-  return "It is worth the money where an hour of failed requests costs you more than " + rough_money_said(12 * extra / saved, currency) +
-         ", around the clock.";
+  if (saved <= 0) return "It does not reduce failed requests, so it does not pay off at any cost of downtime.";
+  return "It is worth the money if an hour of failed requests costs you more than " + rough_money_said(12 * extra / saved, currency) +
+         ", at any time of day.";
 }
 
 // Adds which of two designs is down less, and what the difference costs. Returns the one that the first sentence favours, or null.
@@ -310,27 +311,28 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   if (paid != nullptr && pays != nullptr && paid->value && pays->value && paid->unit == pays->unit) dearer = *pays->value - *paid->value;
   const std::string money = pays == nullptr ? std::string() : money_of(*pays);
   if (are_down_alike(*was, *is) || (!head_is_better && !base_is_better)) {
-    std::string sentence = more.value && *more.value == 0 ? "Both are down for equally long"
-                           : are_down_alike(*was, *is)    ? "Both are down about " + analysis::time_said(60 * is->value.value_or(0)) + " a year"
-                                                          : "It is uncertain which of the two is down less";
+    std::string sentence = more.value && *more.value == 0 ? "Both have the same downtime"
+                           : are_down_alike(*was, *is)    ? "Both are down for about " + analysis::time_said(60 * is->value.value_or(0)) + " per year"
+                                                          : "It is uncertain which of the two has less downtime";
     if (dearer && std::fabs(*dearer) >= 0.5)
-      sentence +=
-          "; " + analysis::plain(*dearer > 0 ? base.name : head.name) + " costs " + analysis::money_said(std::fabs(*dearer), money) + " a month less";
+      sentence += ", and " + analysis::plain(*dearer > 0 ? base.name : head.name) + " costs " + analysis::money_said(std::fabs(*dearer), money) +
+                  " a month less";
     answer.sentences.push_back(sentence + '.');
     return std::fabs(dearer.value_or(0)) < 0.5 ? nullptr : dearer > 0 ? &base : &head;
   }
   const Line &better = head_is_better ? head : base, &worse = head_is_better ? base : head;
   if (!more.value) {
-    answer.sentences.push_back(analysis::plain(better.name) + " is down less.");
+    answer.sentences.push_back(analysis::plain(better.name) + " has less downtime.");
     return &better;
   }
   const double minutes = std::fabs(*more.value);
-  std::string sentence = analysis::plain(better.name) + " is down " + analysis::time_said(60 * minutes) + " a year less than " + analysis::plain(worse.name);
+  std::string sentence =
+      analysis::plain(better.name) + " has " + analysis::time_said(60 * minutes) + " less downtime per year than " + analysis::plain(worse.name);
   const bool differ = paid != nullptr && pays != nullptr && paid->unit != pays->unit;
   if (!dearer || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
     answer.sentences.push_back(sentence + '.');
     if (differ)
-      answer.sentences.push_back(noted("Their bills are in different currencies" + as_hint(": --currency brings them together") + ".", answer.wordings));
+      answer.sentences.push_back(noted("Their bills are in different currencies" + as_hint(". Use --currency to convert them") + ".", answer.wordings));
     return &better;
   }
   const double extra = head_is_better ? *dearer : -*dearer;
@@ -339,11 +341,11 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
     return &better;
   }
   const bool have_totals = base.judged->total && head.judged->total;  // Then the decision says what is worth its price.
-  const std::string each = have_totals ? "" : ": " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved";
-  answer.sentences.push_back(sentence + ", for " + analysis::money_said(12 * extra, money) + " a year more" + each + '.');
+  const std::string each = have_totals ? "" : ". That is " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved";
+  answer.sentences.push_back(sentence + ", and costs " + analysis::money_said(12 * extra, money) + " a year more" + each + '.');
   if (base.is_ruled_out() || head.is_ruled_out() || have_totals) return &better;
   std::string& worth = answer.sentences.emplace_back(worth_sentence(better, worse, extra, money));
-  if (!but_less_safe(worse, better).empty()) worth.insert(worth.size() - 1, "; this puts no price on its greater safety");
+  if (!but_less_safe(worse, better).empty()) worth.insert(worth.size() - 1, ". This does not count the value of its greater safety");
   return &better;
 }
 
@@ -359,7 +361,7 @@ void add_safety(const std::vector<Line>& lines, const Line* favoured, const std:
       if (is_news) answer.sentences.push_back(analysis::plain(line.name) + words + '.');
     } else {
       std::string& first = answer.sentences.front();
-      first.insert(first.size() - 1, "; but " + (favoured != nullptr ? "it" : analysis::plain(line.name)) + words);
+      first.insert(first.size() - 1, ". However, " + (favoured != nullptr ? "it" : analysis::plain(line.name)) + words);
     }
   }
 }
@@ -369,19 +371,20 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
   if (base.scenario == nullptr || head.scenario == nullptr) return;
   const std::vector<std::string> subjects = subjects_of(changed_settings(*base.scenario, *head.scenario));
   if (subjects.size() > 1)
-    answer.sentences.push_back("They differ in " + analysis::listed(subjects) + ": the result is that of all these changes together.");
+    answer.sentences.push_back("They differ in " + analysis::listed(subjects) + ". The result shows the combined effect of these changes.");
 }
 
 // Says on which terms the totals rest, and when the choice changes.
 void add_business_case(const std::vector<Line>& lines, const Decision& decision, analysis::ShortAnswer& answer) {
   if (!decision.exchange.empty()) answer.sentences.push_back(decision.exchange);
   if (!decision.has_one_downtime_cost)
-    answer.sentences.push_back(noted("The designs do not put the same price on downtime, so no total decides." +
+    answer.sentences.push_back(noted("The designs assume different costs of downtime, so they are not ranked by total cost." +
                                          as_hint(" Give each the same operations.downtimeCost, businessHours and maintenanceWindow."),
                                      answer.wordings));
   if (const Scenario* priced = decision.is_by_total ? with_downtime_cost(lines) : nullptr) {
     const std::string flips = decision.break_even.empty() ? "" : ' ' + analysis::capitalized(analysis::plain(decision.break_even)) + '.';
-    answer.sentences.insert(answer.sentences.begin(), "Failed requests cost " + downtime_cost_said(*priced) + "; lost data have no price." + flips);
+    answer.sentences.insert(answer.sentences.begin(),
+                            "Failed requests cost " + downtime_cost_said(*priced) + ". The cost of lost data is not included." + flips);
     const auto has_other_hours = [&](const Line& line) {
       return line.side->scenario != nullptr && line.side->scenario->operations.value_or(Operations{}).coverage != priced->operations.value().coverage;
     };
@@ -404,7 +407,7 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
   const auto all = choices(lines, why_not);
   if (!all) {
     answer.table = scorecards_of(all_lines);
-    answer.sentences.push_back(noted("The cost of each minute saved is not known: " + why_not + ".", answer.wordings));
+    answer.sentences.push_back(noted("The cost per minute of downtime saved is not known: " + why_not + ".", answer.wordings));
     return;
   }
   std::vector<std::string> worth_it, safer, cells{"Worth it?"};
@@ -415,13 +418,13 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
     const std::string but = other ? but_less_safe(lines[*other], line, "that") : "";
     std::string& words = cells.emplace_back();
     if (one.beaten)
-      words = (but.empty() ? "no: " : "for safety: ") + lines[*one.beaten].name + " is cheaper and as available" + but;
+      words = (but.empty() ? "no: " : "for safety: ") + lines[*one.beaten].name + " is cheaper and at least as available" + but;
     else if (!one.against)
       words = ruled_out.empty() ? "the cheapest" : "the cheapest that is not ruled out";
     else if (one.per_minute)
       words = rough_money_said(*one.per_minute, money_of(*line.cost(named::cost_month))) + " for each minute saved, against " + lines[*one.against].name;
     else
-      words = one.beyond_doubt ? "down less than " + lines[*one.against].name : "not measurably more available than " + lines[*one.against].name + but;
+      words = one.beyond_doubt ? "less downtime than " + lines[*one.against].name : "not measurably more available than " + lines[*one.against].name + but;
     if (!one.beaten || !but.empty()) (one.beaten ? safer : worth_it).push_back(analysis::plain(line.name));
   }
   by_cost.insert(by_cost.end(), ruled_out.begin(), ruled_out.end());
@@ -431,7 +434,7 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
   if (ruled_out.empty() && has_possible)
     answer.sentences.push_back((worth_it.size() == 1 ? "The cheapest and most available is " : "More money buys more availability, in this order: ") +
                                analysis::listed(worth_it) +
-                               (safer.empty() ? "" : "; but " + analysis::listed(safer) + (safer.size() == 1 ? " is safer" : " are safer")) + '.');
+                               (safer.empty() ? "" : ". However, " + analysis::listed(safer) + (safer.size() == 1 ? " is safer" : " are safer")) + '.');
 }
 
 // `said` is printed before the answer's sentences.
@@ -511,7 +514,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
   if (names_one) book.answer.sentences.insert(book.answer.sentences.begin(), choice);
   if (lines.size() > 2)
     for (const RankedPair& pair : rankings)
-      book.answer.sentences.push_back(analysis::plain(pair.winner) + " is down less than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.');
+      book.answer.sentences.push_back(analysis::plain(pair.winner) + " has less downtime than " + analysis::plain(pair.loser) + ranking_suffix(pair.ranking) + '.');
   for (const Side& side : answers) {
     book.designs.push_back({side.name, side.metrics, side.alarms, decision.of(side).verdict});
     // The alarms on load are there already, also for results that store none.

@@ -41,7 +41,7 @@ Result<bool> fill_side(Contender& one, Scenario scenario, Request request, Outco
   request.also_weighs_twins = true;
   const Evaluation evaluation = Evaluator().evaluate(std::move(scenario), request);
   if (Errors refusal = evaluation.refusal(); !refusal.empty()) {
-    refusal.push_back({{}, fmt::format("the {} method cannot express {}", word(request.method), one.side.operand)});
+    refusal.push_back({{}, fmt::format("the {} method cannot model {}", word(request.method), one.side.operand)});
     return fail(std::move(refusal));
   }
   const analysis::Report& report = evaluation.report();

@@ -156,7 +156,7 @@ void decide_by_downtime(const std::string& among, const KnownOfAll& known, Decis
     decision.reason = among + (is_alone ? "is the cheapest" : "costs no more than any other") + ", and no other is measurably more available.";
     return;
   }
-  decision.reason = std::string("No design has requirements that say what is enough.") + (known.price ? " It is not the cheapest." : "");
+  decision.reason = std::string("None of the designs states its requirements.") + (known.price ? " It is not the cheapest." : "");
   decision.kind = !known.price && !is_surely_down_less(all.front(), all[1]) ? Decision::Kind::tie : Decision::Kind::most_available;
 }
 
@@ -166,8 +166,8 @@ std::string lowest_total_said(const JudgedSide& first, const JudgedSide& second)
   const bool is_simulated = one.origin == analysis::Origin::simulated || other.origin == analysis::Origin::simulated;
   const bool is_noise = is_simulated && one.high.value_or(infinity) > other.low.value_or(0);
   const bool matters = analysis::score_row_of(analysis::named::cost_month)->matters.is_exceeded(first.total.value(), second.total.value());
-  return fmt::format("has the lowest yearly total of bill and failed requests: {}, against {} for {}{}.", analysis::total_text(first.metrics),
-                     analysis::total_text(second.metrics), second.side->name,
+  return fmt::format("has the lowest yearly total (the bill plus failed requests). Its total is {}, compared with {} for {}{}.",
+                     analysis::total_text(first.metrics), analysis::total_text(second.metrics), second.side->name,
                      !matters   ? ", which is about the same"
                      : is_noise ? ", which is within the simulation's noise"
                                 : "");
@@ -200,7 +200,7 @@ bool put_safer_first(const KnownOfAll& known, std::vector<JudgedSide>& all) {
 
 std::string won_tie_said(const JudgedSide& first, const JudgedSide& second, const KnownOfAll& known) {
   if (!known.total) return "costs no more than any other, and is safer than " + second.side->name + '.';
-  return fmt::format("ties for the lowest yearly total, and is safer than {}: {}, against {}.", second.side->name,
+  return fmt::format("ties for the lowest yearly total, and is safer than {}. The totals are {} and {}.", second.side->name,
                      analysis::total_text(first.metrics), analysis::total_text(second.metrics));
 }
 
@@ -219,9 +219,9 @@ const JudgedSide* rival_with_checked_storage(const std::vector<JudgedSide>& all)
 void add_reason(const KnownOfAll& known, Decision& decision) {
   const std::vector<JudgedSide>& all = decision.sides;
   const auto possible = static_cast<std::size_t>(std::count_if(all.begin(), all.end(), [](const JudgedSide& one) { return one.verdict.is_met(); }));
-  const std::string among = known.requirements       ? "Of the designs that meet every requirement, it "
+  const std::string among = known.requirements       ? "Among the designs that meet every requirement, it "
                             : possible == all.size() ? "It "
-                                                     : "Of the designs that work, it ";
+                                                     : "Among the designs that work, it ";
   if (possible == 0) {
     decision.kind = Decision::Kind::none_possible;
     decision.reason = all.front().side->name + " comes closest.";
@@ -229,7 +229,7 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
     decision.reason = known.requirements ? "It is the only design that works and meets every requirement." : "It is the only design that works as described.";
   } else if (!decision.has_one_load || !decision.has_same_requirements) {
     decision.kind = Decision::Kind::unlike;
-    decision.reason = "Each is judged by its own, so none is recommended.";
+    decision.reason = "Each design is judged on its own terms, so none is recommended.";
   } else if (const JudgedSide* checked = rival_with_checked_storage(all)) {
     decision.kind = Decision::Kind::unlike;
     decision.has_same_requirements = false;
@@ -241,11 +241,11 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
     decision.reason = among + lowest_total_said(all[0], all[1]);
     decision.break_even = break_even_of(std::span(all).first(possible));
   } else if (known.requirements && known.price && cost_the_same(all[0], all[1])) {
-    decision.reason = "Of the designs that meet every requirement at the lowest price, it " +
+    decision.reason = "Among the designs that meet every requirement at the lowest price, it " +
                       analysis::tie_break_said(rank_of(all[0], known), rank_of(all[1], known)) + '.';
   } else if (known.requirements) {
     decision.is_by_price = known.price;
-    decision.reason = among + (known.price ? "is the cheapest." : "lets the fewest requests fail. The bills cannot be compared.");
+    decision.reason = among + (known.price ? "is the cheapest." : "has the fewest failed requests. The bills cannot be compared.");
   } else {
     decide_by_downtime(among, known, decision);
   }
@@ -259,7 +259,7 @@ void add_given_up(Decision& decision) {
     if (standings.empty() || one.verdict.kind < analysis::DesignVerdict::Kind::missed) standings.push_back(standing_of(one));  // These come first.
   if (const auto rival = analysis::safest_rival(standings.front(), standings))
     decision.reason.insert(decision.reason.size() - 1,
-                           "; but it is " + less_safe_said(standings.front(), standings[*rival], decision.sides[*rival].side->name));
+                           ". However, it is " + less_safe_said(standings.front(), standings[*rival], decision.sides[*rival].side->name));
 }
 
 }  // namespace
@@ -279,7 +279,7 @@ std::string Decision::headline(const std::string& first) const {
   if (kind == Kind::unlike) return has_one_load ? "The designs have different requirements" : "The designs have different loads";
   if (kind == Kind::tie) return "No design is measurably the most available";
   if (sides.front().requirements.empty()) return "No design works as described";
-  return sides.front().verdict.kind == analysis::DesignVerdict::Kind::undecided ? "No design is sure to meet every requirement" : "No design meets every requirement";
+  return sides.front().verdict.kind == analysis::DesignVerdict::Kind::undecided ? "No design is certain to meet every requirement" : "No design meets every requirement";
 }
 
 Decision decide(const std::vector<Side>& sides) {

@@ -51,13 +51,13 @@ bool is_one_answer(const Side& base, const Side& head, const Metric& was, const 
   return before == nullptr && after == nullptr && was.value == is.value && was.low == is.low && was.high == is.high;
 }
 
-// Returns "; 3 of 12 sources of faults in common", or nothing if all are in common.
+// Returns "; 3 of 12 fault sources in common", or nothing if all are in common.
 std::string common_words(const Side& base, const Side& head) {
   const std::size_t all = std::max(base.signature()->sources.size(), head.signature()->sources.size()),
                     common = common_sources(*base.signature(), *head.signature());
   if (common == all) return {};
   return common == 0 ? std::string("; under different random failures")
-                     : "; " + analysis::grouped(common) + " of " + analysis::counted(all, "sources of faults") + " in common";
+                     : "; " + analysis::grouped(common) + " of " + analysis::counted(all, "fault sources") + " in common";
 }
 
 // The share of time without a quorum. Null unless it is exact.
@@ -81,7 +81,7 @@ std::optional<Difference> paired_downtime(const Side& base, const Side& head, co
   if (before == nullptr || after == nullptr || base.seed != head.seed || !(base.horizon_s > 0)) return std::nullopt;
   if (std::fabs(base.horizon_s / head.horizon_s - 1) > 1e-9) return std::nullopt;
   if (!base.signature() || !head.signature()) {
-    why_not = std::string(": how long an outage can last is not known of ") + (base.signature() ? "HEAD" : "BASE");
+    why_not = std::string(": the longest possible outage is not known for ") + (base.signature() ? "HEAD" : "BASE");
     return std::nullopt;
   }
   const Metric *was = exact_quorum(base, base_prefix), *is = exact_quorum(head, head_prefix);
@@ -92,7 +92,7 @@ std::optional<Difference> paired_downtime(const Side& base, const Side& head, co
     return difference;
   }
   if (before->beside_s.empty() || after->beside_s.empty()) {
-    why_not = std::string(": downtime beside the loss of quorums is not known by replication of ") + (before->beside_s.empty() ? "BASE" : "HEAD");
+    why_not = std::string(": the downtime from causes other than quorum loss is not known per replication for ") + (before->beside_s.empty() ? "BASE" : "HEAD");
     return std::nullopt;
   }
   const double longest = std::max(base.signature()->longest_beside_s, head.signature()->longest_beside_s);
@@ -155,7 +155,7 @@ bool has_episodes(const Side& side, const Metric& up) {
 // them as if they were independent is cautious. If the designs suffer almost alike, pairing their plain years gives narrower limits.
 Difference with_episodes(Difference of_years, const Metric& was_up, const Metric& is_up) {
   if (was_up.bound() != Bound::two_sided || is_up.bound() != Bound::two_sided || !was_up.value || !is_up.value) return of_years;
-  Difference apart = with_errors_of_both(is_up, was_up, "the same years and episodes; the limits add the errors of both answers");
+  Difference apart = with_errors_of_both(is_up, was_up, "the same years and episodes; the interval adds the errors of both results");
   if (width_of(of_years) > width_of(apart) || apart.value < of_years.low || apart.value > of_years.high) return apart;
   of_years.value = apart.value;
   of_years.method += "; the value includes the episodes";
@@ -238,7 +238,7 @@ Difference scaled(Difference difference, double factor) {
 }
 
 Change change_of(const Side& base, const Side& head, const Metric& was, const Metric& is) {
-  if (is_one_answer(base, head, was, is)) return {&was, &is, surely(0, "exact: one world under one seed"), true, true};
+  if (is_one_answer(base, head, was, is)) return {&was, &is, surely(0, "exact: the same model and the same seed"), true, true};
   if (was.value && is.value) {
     const double by = *is.value - *was.value;
     if (was.exact && is.exact) return {&was, &is, surely(by, "exact"), true};
@@ -274,9 +274,9 @@ std::string pairing_words(const Side& base, const Side& head) {
   const std::size_t before = base.signature()->sources.size(), after = head.signature()->sources.size(),
                     common = common_sources(*base.signature(), *head.signature());
   if (common == before && common == after) return words + ", under the same random failures";
-  if (common == 0) return words + ", though no source of faults is common to both: their random failures differ";
-  return words + "; of " + analysis::counted(before, "sources of faults") + " in BASE and " + analysis::grouped(after) + " in HEAD " +
-         analysis::grouped(common) + " are the same, the others' random failures differ";
+  if (common == 0) return words + ", but they share no fault source, so their random failures differ";
+  return words + "; of " + analysis::counted(before, "fault sources") + " in BASE and " + analysis::grouped(after) + " in HEAD " +
+         analysis::grouped(common) + " are the same; the random failures of the others differ";
 }
 
 }  // namespace nines::scenarios

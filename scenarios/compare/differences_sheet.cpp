@@ -58,7 +58,7 @@ void add_difference(analysis::Sheet& sheet, const Change& change, double further
 analysis::Sheet differences_sheet(const Side& base, const Side& head, const GateRules& rules) {
   analysis::Sheet sheet{.key = "differences",
                         .title = "What " + head.name + " (HEAD) changes against " + base.name + " (BASE)",
-                        .method = "intervals: 95 %; " + pairing_words(base, head) + "; unpaired: of two independent answers",
+                        .method = "intervals: 95 %; " + pairing_words(base, head) + "; unpaired: from two independent results",
                         .columns = {{"metric", "metric", ""},
                                     {"unit", "", ""},
                                     {"base", "BASE", "unit"},
@@ -96,7 +96,7 @@ Gated differences_of(const Side& base, const Side& head, const GateRules& rules)
   }
   if (base.seed != head.seed)
     out.notes.emplace_back(
-        "The two have different seeds, so their random failures differ and nothing is paired: the same --seed narrows every interval.");
+        "The two have different seeds, so their random failures differ and nothing is paired. Use the same --seed to narrow the intervals.");
   return out;
 }
 

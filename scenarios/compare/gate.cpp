@@ -98,7 +98,7 @@ Checks all_checks(const Side& base, const Side& head, const GateRules& rules) {
                   : name == check_named::alarms   ? alarm_checks(base, head, rules, checks)
                   : name == check_named::expect   ? expectation_checks(base, head, rules)
                                                   : metrics.of(name);
-    if (more.empty() && is_asked_for(rules, name)) more.push_back(metrics.cannot(name, "neither answer has it"));
+    if (more.empty() && is_asked_for(rules, name)) more.push_back(metrics.cannot(name, "neither result has it"));
     std::move(more.begin(), more.end(), std::back_inserter(checks));
   }
   // A tolerance may name a cluster or a capability that does not exist.
@@ -107,7 +107,7 @@ Checks all_checks(const Side& base, const Side& head, const GateRules& rules) {
       return std::any_of(side.metrics.begin(), side.metrics.end(), [&](const auto& metric) { return names_metric(tolerance.metric, metric); });
     };
     const bool is_reported = std::any_of(checks.begin(), checks.end(), [&](const Check& check) { return check.metric == tolerance.metric; });
-    if (!has_it(base) && !has_it(head) && !is_reported) checks.push_back(metrics.cannot(tolerance.metric, "neither answer has it"));
+    if (!has_it(base) && !has_it(head) && !is_reported) checks.push_back(metrics.cannot(tolerance.metric, "neither result has it"));
   }
   return checks;
 }
@@ -118,11 +118,13 @@ void require_something_judged(const GateRules& rules, Checks& checks) {
     return check.finding != Check::Finding::incomparable && (!makes_default_checks(rules) || !check.metric.empty());
   };
   if (std::any_of(checks.begin(), checks.end(), is_judged)) return;
-  checks.push_back({.gate = {.text = "something is judged",
-                             .verdict = Verdict::undecided,
-                             .because = fmt::format("nothing could be judged: of {} none can be compared; --fail-on names what both answers have",
-                                                    fmt::join(rules.metrics, ", ")),
-                             .row = {"Something is judged", "-", "-"}}});
+  checks.push_back(
+      {.gate = {.text = "something is judged",
+                .verdict = Verdict::undecided,
+                .because = fmt::format(
+                    "nothing could be judged, because none of these can be compared: {}. Use --fail-on to name metrics that both results have",
+                    fmt::join(rules.metrics, ", ")),
+                .row = {"Something is judged", "-", "-"}}});
 }
 
 // The model is the same on both sides except for a longer retention, so only the checks that read the files can find anything.
@@ -176,7 +178,7 @@ void excuse_price_of_copies(const GateRules& rules, Checks& checks) {
       check.finding = Check::Finding::allowed;
       check.gate.verdict = Verdict::passed;
       check.gate.summary.clear();
-      check.gate.because = "accepted, since the cluster survives more; " + check.gate.because;
+      check.gate.because = "accepted, since the cluster survives more failures; " + check.gate.because;
       check.gate.row.remark = "accepted";
     }
   }
@@ -261,7 +263,8 @@ class ChangeSet {
         gated.changed.push_back(line_of(settings_[i]));
         continue;
       }
-      account.unjudged.push_back(not_judged(settings_[i], moves_bill ? "it moves no judged figure but the bill" : "it moves no judged figure"));
+      account.unjudged.push_back(
+          not_judged(settings_[i], moves_bill ? "it affects none of the checked metrics except the cost" : "it affects none of the checked metrics"));
       account.unjudged.back().weight = Unjudged::Weight::idle;
     }
   }
@@ -350,9 +353,9 @@ void add_longer_waits(const Side& base, const Side& head, std::vector<Unjudged>&
     const Duration before = wait_at_server(client_rules_of(*old)).all;
     const Duration after = wait_at_server(client_rules_of(cluster)).all;
     if (after <= before) continue;
-    const analysis::Gate wait{.text = "a longer wait of clients is acceptable",
+    const analysis::Gate wait{.text = "a longer client wait is acceptable",
                               .verdict = Verdict::undecided,
-                              .because = fmt::format("clients of {} wait up to {} at a dead server, not {}", cluster.name,
+                              .because = fmt::format("clients of {} wait up to {} for a dead server, instead of {}", cluster.name,
                                                      analysis::time_said(seconds(after)), analysis::time_said(seconds(before))),
                               .place = {head.scenario->file, 0, 0},
                               .counts = false};

@@ -33,7 +33,7 @@ std::string left_out_said(const Gated& gated) {
 std::string uncertain_said(const Gated& gated) {
   const std::size_t others = gated.uncertain.size() - 1;
   const std::string more = others > 0 ? fmt::format(" and {} more", others) : "";
-  return fmt::format("harm is not ruled out ({}{})", analysis::plain(gated.uncertain.front()), more);
+  return fmt::format("a regression cannot be ruled out ({}{})", analysis::plain(gated.uncertain.front()), more);
 }
 
 // It follows another sentence. The gates of a fleet have suites.
@@ -53,7 +53,7 @@ std::string claim_of_pass(const Gated& gated) {
     doubts.push_back(analysis::number_of(gated.unjudged.size(), "minor change was", "minor changes were") + " not judged");
   if (!doubts.empty()) return fmt::format("Passed: {}, but {}.", checks, fmt::join(doubts, ", and "));
   const char* claim = gated.policy ? "the installation is no less safe" : "no metric is significantly worse than allowed";
-  if (gated.without_figures > 0) claim = "the gate found no harm";
+  if (gated.without_figures > 0) claim = "the gate found no harmful change";
   if (gated.confirmed > 0) claim = "apart from what you confirmed, nothing is worse";
   const std::size_t others = gated.unjudged.size();
   if (others == 0) return fmt::format("Passed: {} ({}).", claim, checks);
@@ -87,7 +87,7 @@ std::string result_cell(const Gate& gate) {
 void add_notes(const char* label, const std::vector<std::string>& lines, std::vector<std::string>& notes) {
   for (std::size_t i = 0; i < std::min(lines.size(), most_listed_changes); ++i) notes.push_back(std::string(label) + ": " + lines[i]);
   if (lines.size() > most_listed_changes)
-    notes.push_back(fmt::format("{}: {} more; --format json lists all.", label, lines.size() - most_listed_changes));
+    notes.push_back(fmt::format("{}: {} more. Use --format json to list them all.", label, lines.size() - most_listed_changes));
 }
 
 analysis::AnswerTable checks_table(const Gated& gated, const Side& base, const Side& head) {

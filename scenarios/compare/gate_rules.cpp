@@ -252,8 +252,9 @@ Result<void> check_tolerances(const GateRules& rules) {
   for (const Tolerance& one : rules.tolerances) {
     const auto is_it = [&](const std::string& name) { return names_metric(name, one.metric) || names_metric(one.metric, name); };
     if (std::none_of(judged.begin(), judged.end(), is_it))
-      return fail(Place{}, fmt::format("--tolerance {}={} is of a metric that is not judged; judged: {}; --fail-on names what is", one.metric,
-                                       one.text, fmt::join(judged, ", ")));
+      return fail(Place{},
+                  fmt::format("--tolerance {}={} refers to a metric that is not judged. The judged metrics are {}. Use --fail-on to choose them",
+                              one.metric, one.text, fmt::join(judged, ", ")));
   }
   return {};
 }

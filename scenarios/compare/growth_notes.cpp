@@ -31,7 +31,8 @@ std::string why_downtime_grows(const Side& base, const Side& head) {
   const std::optional<double> of_all = uptime_lost(base, head, named::uptime_all), of_one = uptime_lost(base, head, named::uptime_mean);
   if (!of_all || !of_one || *of_one > *of_all / 2) return {};
   return fmt::format(
-      "Downtime: it counts while any partition is down, and a larger cluster has more failovers. The uptime of an average partition was {} and is "
+      "Downtime is counted while any partition is down, and a larger cluster has more failovers. The uptime of an average partition was {} and is "
+      "now "
       "{}.",
       value_text(*analysis::find(base.metrics, named::uptime_mean)), value_text(*analysis::find(head.metrics, named::uptime_mean)));
 }

@@ -86,7 +86,7 @@ Check::Finding finding_of(const Carrying& was, const Carrying& is, double allowe
 
 Check load_check(const LoadCase& one, const std::string& prefix, const Carrying& was, const Carrying& is, double allowed) {
   const std::string of = of_cluster(prefix);
-  Check check{.gate = {.text = "the load" + of + " is carried" + one.when,
+  Check check{.gate = {.text = "the load" + of + " is sustained" + one.when,
                        .verdict = analysis::Verdict::passed,
                        .because = was.text() + " in BASE, " + is.text() + " in HEAD (" + prefix + one.metric + ')',
                        .row = {"Load" + of + one.label, was.text(), is.text()}},
@@ -96,7 +96,7 @@ Check load_check(const LoadCase& one, const std::string& prefix, const Carrying&
   if (check.finding == Check::Finding::worse) {
     check.gate.verdict = analysis::Verdict::failed;
     const std::string cluster = prefix.empty() ? "the cluster" : of.substr(4);
-    check.gate.summary = is.per_s() <= 0 ? cluster + " stops" + one.when : cluster + " is too small for its load" + one.when + ": it carries " + is.text();
+    check.gate.summary = is.per_s() <= 0 ? cluster + " stops" + one.when : cluster + " is too small for its load" + one.when + ": it sustains " + is.text();
   } else if (check.finding == Check::Finding::uncertain) {
     check.gate.row.remark = "assumed load";
   } else if (!is.is_enough()) {
@@ -132,7 +132,7 @@ std::optional<Check> brokers_check(const Side& base, const Side& head, const Pai
 }
 
 std::string unknown_load_note(const std::string& label) {
-  return label + ": the load is not known, so it may not fit; --load or the scenario gives it.";
+  return label + ": the load is not known, so the capacity may be too low. Set it with --load or in the scenario.";
 }
 
 // Without a load, nothing says how much capacity is needed. So the policy fails only a large loss, beyond what more replicas can cost.

@@ -83,7 +83,7 @@ std::string figure_called(MetricName name) {
 std::string row_label(MetricName name) {
   if (is_pattern(name.whole())) return std::string(name.whole());
   if (const std::optional<Member> member = member_called(name)) return member->label + cluster_words(name) + ": " + member->subject;
-  if (name.own() == lost_work) return "Lost work a year" + cluster_words(name);
+  if (name.own() == lost_work) return "Lost work per year" + cluster_words(name);
   if (name.own() == named::requests_succeeded) return "Requests that succeed" + cluster_words(name);
   const std::string words = figure_called(name);
   return words == name.whole() ? words : analysis::capitalized(words);
@@ -226,7 +226,7 @@ Checks MetricChecks::of(const std::string& name) {
   Checks checks;
   for (const std::string& metric : metrics_called(name, base_, head_))
     for (Check& check : of_metric(metric)) checks.push_back(std::move(check));
-  if (checks.empty() && is_named(name)) return {cannot(name, "neither answer has it")};
+  if (checks.empty() && is_named(name)) return {cannot(name, "neither result has it")};
   if (!is_pattern(name) || !makes_default_checks(rules_)) return checks;
   // By the cluster's prefix. What cannot be compared is kept apart, so that a metric that passes does not hide it.
   std::map<std::pair<std::string, bool>, Checks> families;
@@ -310,7 +310,7 @@ Check MetricChecks::of_change(const Change& change) const {
   const Tolerance* tolerance = tolerance_of(rules_, metric);
   const std::string money = metric.unit.substr(0, metric.unit.find('/'));
   if (tolerance != nullptr && !tolerance->currency.empty() && tolerance->currency != money)
-    return cannot(metric, "its tolerance is in " + tolerance->currency + ", the bill in " + money);
+    return cannot(metric, "its tolerance is in " + tolerance->currency + ", but the bill is in " + money);
   Allowance allowed = allowance_of(rules_, metric, *change.base, base_);
   if (const std::string_view own = without_cluster(metric); own == named::requests_succeeded || own.starts_with("capability."))
     allowed.amount += share_spent_restoring(base_, head_, metric, rules_);

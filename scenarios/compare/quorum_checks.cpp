@@ -22,10 +22,9 @@ struct QuorumRisk {
 };
 
 constexpr QuorumRisk spot_risk{check_named::spot, "spot machines", "Spot machines",
-                               "the provider can take back spot machines in several zones at once, and the downtime does not count that", spot_pools};
+                               "the provider can reclaim spot machines in several zones at once, which the downtime figure does not include", spot_pools};
 constexpr QuorumRisk disk_risk{check_named::disks, "ephemeral disks", "Ephemeral disks",
-                               "all data are lost if these brokers are replaced together, and the figure for data loss does not count that",
-                               pools_with_ephemeral_disks};
+                               "all data is lost if these brokers are replaced together, which the data loss figure does not include", pools_with_ephemeral_disks};
 
 // The names of the clusters in which some partition has no quorum without those machines.
 std::vector<std::string> clusters_at(const QuorumRisk& risk, const Scenario& scenario) {

@@ -62,7 +62,7 @@ Checks checks_of_missing_files(const Basis* base, const Basis* head, const GateR
       if (check.is_confirmed) continue;
       if (before != after) check.finding = Check::Finding::uncertain;
       check.gate.verdict = analysis::Verdict::undecided;
-      check.gate.because += ". If it has no setting of the cluster, add --confirm unread-files";
+      check.gate.because += ". If it contains no cluster settings, add --confirm unread-files";
     }
   }
   return checks;

@@ -56,7 +56,7 @@ void add_changes_of_size(const Scenario& base, std::size_t index, const Cluster&
   // The replicas of a single group go with its members, in one procedure.
   const bool follows_members = product.is_one_group && is.replication - was.replication == is.brokers - was.brokers;
   if (is.replication != was.replication && !(follows_members && is.brokers < was.brokers))
-    add("replication", "Another replication", &Cluster::replication, "replication", steps.replication);
+    add("replication", "New replication factor", &Cluster::replication, "replication", steps.replication);
   if (is.controllers != was.controllers && std::min(is.controllers, was.controllers) > 0)
     add("replication", "Other controllers", &Cluster::controllers, "controllers.count", std::nullopt);
   if (is.brokers > was.brokers && !follows_members && steps.more_brokers)
@@ -123,7 +123,7 @@ void add_change_of_release(const Side& base, const Side& head, const ClusterPair
   };
   if (after.size() < 2) {
     if (const Basis* files = imported_basis(head); files == nullptr || !files->has_values) return;  // A result stores no release.
-    add("downgrade", "Unknown release", "the files no longer name the release of the brokers; check that they may change to it");
+    add("downgrade", "Unknown release", "the files no longer name the brokers' release, so check that the brokers can move to the new one");
     all.back().is = "not named";
     all.back().is_uncertain = true;
     return;
@@ -216,7 +216,7 @@ void add_change_of_chart(const Basis& base, const Basis& head, const StepProcedu
   if (from != to && (!pre_release_of(from).empty() || !pre_release_of(to).empty())) add("pre-release", "Pre-release of the chart", steps.pre_release);
   if (before[1] != after[1]) return;
   if (before.size() != after.size()) {
-    add("downgrade", "Possible downgrade", "only one side names the patch of the brokers; check that it does not fall");
+    add("downgrade", "Possible downgrade", "only one side names the brokers' patch version, so check that this is not a downgrade");
     all.back().is_uncertain = true;
   } else if (numbers_of_release(to).size() == 3 && numbers_of_release(to) < numbers_of_release(from)) {
     add("downgrade", "Downgrade", steps.patch_downgrade);
@@ -256,7 +256,7 @@ Check check_of_step(const Transition& step, const std::string& of, const GateRul
   const std::string change = is_shown ? fmt::format("from {} to {}", step.was, step.is) : "changed";
   analysis::Gate::Row row{name, fits ? step.was : "-", fits ? step.is : "changed"};
   if (step.confirmation.empty()) {
-    row.note = fmt::format("{}{}: the figures hold once you {}.", name, where, procedure);
+    row.note = fmt::format("{}{}: the figures apply once you {}.", name, where, procedure);
     return passed_check(text, row.note, row, Check::Finding::allowed);
   }
   if (is_confirmed(rules, step.confirmation)) {
@@ -286,7 +286,7 @@ void ask_for_confirmation(const GateRules& rules, const std::string& word, Check
   analysis::Gate& gate = check.gate;
   if (check.finding != Check::Finding::worse) return;
   if (!is_confirmed(rules, word)) {
-    gate.row.note += (gate.row.note.empty() ? gate.row.label + ": if" : " If") + " that is meant, add --confirm " + word;
+    gate.row.note += (gate.row.note.empty() ? gate.row.label + ": if" : " If") + " this is intended, add --confirm " + word;
     return;
   }
   check.finding = Check::Finding::allowed;
@@ -302,10 +302,10 @@ Checks budget_checks(const Side& base, const Side& head) {
   if (before == nullptr || after == nullptr) return checks;
   if (before->has_budget == true && after->has_budget == false)
     checks.push_back(failed_check("the brokers keep their disruption budget", "the brokers lose their disruption budget",
-                                  "without it, drains of several nodes can take a quorum", {"Disruption budget", "yes", "no"}));
+                                  "without it, draining several nodes can break a quorum", {"Disruption budget", "yes", "no"}));
   if (before->has_own_nodes == true && after->has_own_nodes == false)
-    checks.push_back(failed_check("the brokers keep their anti-affinity", "no rule forbids two brokers on one node any more",
-                                  "the loss of that node can take a quorum", {"One broker a node", "required", "not required"}));
+    checks.push_back(failed_check("the brokers keep their anti-affinity", "two brokers can now run on the same node",
+                                  "the loss of that node can break a quorum", {"One broker per node", "required", "not required"}));
   return checks;
 }
 

@@ -21,12 +21,15 @@ struct StoreStep {
 };
 
 // The first part that differs names the step.
-constexpr StoreStep steps_of_brokers[] = {
-    {StorePart::cluster, "Another Kubernetes cluster", "cluster"},   {StorePart::machines, "Another Kubernetes cluster", "cluster"},
-    {StorePart::name_space, "Volumes in another namespace", "name"}, {StorePart::volumes, "Renamed volumes", "names"},
-    {StorePart::storage_class, "Another class of volumes", "class"}, {StorePart::bound_volume, "Members on other volumes", "volumes"},
-    {StorePart::folder, "Another folder of the data", "folder"},     {StorePart::node_name, "Data under another node name", "name"},
-    {StorePart::mode, "Another mode of the servers", "mode"}};
+constexpr StoreStep steps_of_brokers[] = {{StorePart::cluster, "Another Kubernetes cluster", "cluster"},
+                                          {StorePart::machines, "Another Kubernetes cluster", "cluster"},
+                                          {StorePart::name_space, "Volumes in another namespace", "name"},
+                                          {StorePart::volumes, "Renamed volumes", "names"},
+                                          {StorePart::storage_class, "Another storage class", "class"},
+                                          {StorePart::bound_volume, "Members on other volumes", "volumes"},
+                                          {StorePart::folder, "Another data folder", "folder"},
+                                          {StorePart::node_name, "Data under another node name", "name"},
+                                          {StorePart::mode, "Another mode of the servers", "mode"}};
 constexpr StoreStep steps_of_storage[] = {
     {StorePart::product, "Another secondary storage", "product"},          {StorePart::address, "Secondary storage elsewhere", "address"},
     {StorePart::export_address, "Secondary storage elsewhere", "address"}, {StorePart::prefix, "Other indices or tables", "prefix"},
@@ -76,7 +79,7 @@ std::optional<Transition> step_of_part(const StoreStep& step, const StoreIdentit
                    .place = is.place,
                    .is_uncertain = !are_gone && was.terms != is.terms};
   if (found.is_uncertain)
-    found.procedure = fmt::format("the files do not show whether the {} stays the same; check that, or move the data first", step.noun);
+    found.procedure = fmt::format("the files do not show whether the {} stays the same. Check that, or move the data first", step.noun);
   return found;
 }
 
@@ -131,7 +134,7 @@ void add_downgrade_of_storage(const StoreName& was, const StoreName& is, Transit
                  .procedure = {},
                  .place = is.place,
                  .is_uncertain = is_uncertain});
-  if (is_uncertain) all.back().procedure = "only one side names the release of the search engine; check that it does not fall";
+  if (is_uncertain) all.back().procedure = "only one side names the search engine's release, so check that this is not a downgrade";
 }
 
 // Without a namespace in the files, the command that installs them gives one.
@@ -158,7 +161,7 @@ void add_changes_of_stores(const Basis& base, const Basis& head, const GateRules
   const ComparedStore brokers{steps_of_brokers, "new-volumes", "Otherwise the brokers start without their data.",
                               shrinks ? FewerNames::are_expected : FewerNames::are_a_step};
   const ComparedStore storage{steps_of_storage, "new-storage",
-                              "Otherwise the new secondary storage is empty, and what was exported stays in the old one."};
+                              "Otherwise the new secondary storage is empty, and the exported data stays in the old one."};
   add_first_difference(before->brokers, after->brokers, brokers, rules, all);
   add_first_difference(before->secondary, after->secondary, storage, rules, all);
   add_downgrade_of_storage(before->secondary.release, after->secondary.release, all);

@@ -49,11 +49,11 @@ std::vector<std::string> no_longer_survived(const Resilience& before, const Resi
   const analysis::SurvivedFailures &was = before.survives, &is = after.survives;
   std::vector<std::string> lost;
   if (after.region_rank() < before.region_rank())
-    lost.emplace_back(is.region_by_failover ? "the loss of a region by itself" : "the loss of a region");
+    lost.emplace_back(is.region_by_failover ? "the loss of a region without a manual failover" : "the loss of a region");
   if (before.zone_chance >= 1 && after.zone_chance < 1)
     lost.emplace_back("the loss of any zone");
   else if (after.zone_chance < before.zone_chance - least_change_of_chance)
-    lost.emplace_back("the loss of a zone as often");
+    lost.emplace_back("the loss of a zone as reliably as before");
   if (is.machines < was.machines)
     lost.push_back(was.machines == 1 ? "the loss of a node" : fmt::format("the loss of {} nodes", was.machines));
   else if (was.has_upgrades && is.has_upgrades && was.upgrading && !is.upgrading)
@@ -67,7 +67,7 @@ std::vector<std::string> no_longer_survived(const Resilience& before, const Resi
 
 Check survival_check(const Resilience& was, const Resilience& is, const std::string& of) {
   const std::vector<std::string> lost = no_longer_survived(was, is);
-  const std::string cluster = of.empty() ? "the cluster" : of.substr(4), text = cluster + " survives what it did";
+  const std::string cluster = of.empty() ? "the cluster" : of.substr(4), text = cluster + " survives the same failures as before";
   const std::string because = "it survives " + was.text() + " in BASE, and " + is.text() + " in HEAD";
   analysis::Gate::Row row{"Survives" + of, was.text(), is.text()};
   if (lost.empty()) {
@@ -101,7 +101,7 @@ Checks function_checks(const Side& base, const Side& head) {
 
 Checks survival_checks(const Side& base, const Side& head) {
   if (base.scenario == nullptr || head.scenario == nullptr)
-    return {{.gate = {.text = "the cluster survives what it did",
+    return {{.gate = {.text = "the cluster survives the same failures as before",
                       .verdict = analysis::Verdict::undecided,
                       .because = "cannot be compared: a result has no scenario. Store it as an .h5 file",
                       .row = {"Survives", "-", "-"}}}};

@@ -23,7 +23,7 @@ struct Transition {
 };
 using Transitions = std::vector<Transition>;
 
-inline constexpr const char* recreate_stateful_set = "delete the StatefulSet with --cascade=orphan and create it anew";
+inline constexpr const char* recreate_stateful_set = "delete the StatefulSet with --cascade=orphan and recreate it";
 
 // Adds at most one step for the brokers' volumes, one for the secondary storage, and one for each field of a StatefulSet that cannot change.
 // Call it after the changes of size are in `all`.

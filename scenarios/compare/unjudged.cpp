@@ -119,14 +119,14 @@ Checks unjudged_checks(const Gated& gated, const GateRules& rules) {
   const std::size_t count = rules.fails_unjudged ? gated.unjudged.size() : gated.may_matter;
   const analysis::Gate::Row row{"Not judged", "-", count == 0 ? "none" : std::to_string(count)};
   const char* text = "every change is judged";
-  if (count == 0 && rules.fails_unjudged) return {passed_check(text, "no change is left", row)};
+  if (count == 0 && rules.fails_unjudged) return {passed_check(text, "no change is left unjudged", row)};
   if (count == 0 || (!rules.fails_unjudged && !rules.enforces)) return {};
   const analysis::Gate& first = gated.unjudged.front();
   Check check = failed_check(text, analysis::number_of(count, "change", "changes") + " could not be judged", first.because, row);
   if (!rules.fails_unjudged)
     check = {.gate = {.text = count == 1 ? first.text : fmt::format("{} changes are harmless", count),
                       .verdict = analysis::Verdict::undecided,
-                      .because = fmt::format("review what may matter, then add --confirm {}", fmt::join(gated.to_confirm, ",")),
+                      .because = fmt::format("review the changes that may matter, then add --confirm {}", fmt::join(gated.to_confirm, ",")),
                       .row = row}};
   check.gate.place = first.place;
   return {check};

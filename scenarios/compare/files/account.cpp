@@ -101,16 +101,16 @@ class Accountant {
     const bool is_read_in_part = rule_for(change_rules().read_in_part, one.key) != nullptr;
     if (!is_read_in_part && owners_.is_examined(one, read.judged)) return {judged, "the checks cover it"};
     if (unique_.is_taken(one)) return {may_matter, "its port is already in use"};
-    if (is_apart) return {minor, "it belongs to another program"};
+    if (is_apart) return {minor, "it belongs to another service"};
     if (is_single_copy(one)) return {may_matter, "it asks for only one copy"};
     if (is_obsolete(one, head_.release)) return {minor, "this release ignores it"};
     if (const ChangeRule* rule = lenient_rule_for(one); rule != nullptr && !is_selected_label(one))
       return {minor, rule->why};
     if (auto reason = why_harmless(one, read)) return {minor, std::move(*reason)};
-    if (!files().have_model()) return {may_matter, "nines cannot judge it without figures"};
+    if (!files().have_model()) return {may_matter, "nines cannot judge it without a model of the cluster"};
     if (is_read_in_part) return {may_matter, "nines models only a part of its effect"};
-    return {may_matter,
-            owners_.is_examined(one, read.idle) ? "it moves no judged figure" : "nines does not read it"};
+    return {may_matter, owners_.is_examined(one, read.idle) ? "it affects none of the checked metrics"
+                                                            : "nines does not read it"};
   }
 
  private:
@@ -133,7 +133,7 @@ class Accountant {
     if (is_restated(one, read)) return "another key gives the same value";
     if (auto reason = why_safe_direction(one, files())) return reason;
     if (auto reason = why_image_is_harmless(one, files())) return reason;
-    if (is_declared_for_others(one)) return "it belongs to another program";
+    if (is_declared_for_others(one)) return "it belongs to another service";
     if (is_removed_monitoring(one)) return "it changes only the monitoring";
     if (auto reason = why_unrelated_in_compose(one, files())) return reason;
     // The logins and the ports of a store are part of the brokers' connection to it.

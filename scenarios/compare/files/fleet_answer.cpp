@@ -69,7 +69,7 @@ void FleetAnswer::add_unchanged(const std::string& path) {
 
 void FleetAnswer::add_error(const std::string& path) {
   const analysis::Gate gate{.text = "the cluster can be compared",
-                            .because = "its files have errors; see the standard error",
+                            .because = "its files have errors (see stderr)",
                             .place = {path, 1, 1},
                             .row = {"Error"},
                             .kind = analysis::Gate::Kind::error};
@@ -85,7 +85,7 @@ void FleetAnswer::add_deleted(const std::string& path, const char* action) {
   gated.confirmed = check.is_confirmed ? 1 : 0;
   gated.sheets = {sheet_of(std::vector{change})};
   members_.push_back({path, action,
-                      check.is_confirmed ? "Passed: it is confirmed."
+                      check.is_confirmed ? "Passed: the change is confirmed."
                                          : "Failed: the cluster is deleted, or can no longer be imported.",
                       gated});
 }

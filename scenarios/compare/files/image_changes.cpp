@@ -109,7 +109,7 @@ std::optional<std::string> why_tag_is_harmless(const RawDifference& one, const C
   if (is.numbers == was.numbers) return "it is another build of the same release";
   if (is.numbers[1] == was.numbers[1]) return "it is a later patch of the same release";
   if (is.numbers[0] > 0 && has_compatible_minors(one, files.after))
-    return "it is a later minor release, and the program is no broker";
+    return "it is a later minor release, and the service is not a broker";
   return std::nullopt;
 }
 

@@ -56,7 +56,7 @@ bool rises_from_default(const RawDifference& one, const ComparedFiles& files) {
 std::optional<std::string> why_more_is_safe(const RawDifference& one, const ComparedFiles& files) {
   const bool is_unlimited = one.is.empty() && one.key.ends_with("/resources/limits/cpu/") &&
                             tree_below(one.find_in(files.after, 2), {"requests", "cpu"}) != nullptr;
-  if (is_unlimited) return "it only gives more room";
+  if (is_unlimited) return "it only removes the CPU limit";
   const ChangeRule* rule = rule_for(change_rules().safe_to_raise, one.key);
   if (rule == nullptr) return std::nullopt;
   // Without a request, Kubernetes reserves as much as the limit, and nothing if there is no limit either.

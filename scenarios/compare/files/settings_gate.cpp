@@ -58,7 +58,7 @@ Check check_of_outlined_release(const Basis& base, const Basis& head, const Gate
     const char* step = after < before ? "downgrade" : "major upgrade";
     check = failed_check(
         text, fmt::format("a running cluster needs a procedure for this step: {}, {}", step, change),
-        "follow Kafka's notes on upgrades for both releases", {"Release", from, to});
+        "follow Kafka's upgrade notes for both releases", {"Release", from, to});
     ask_for_confirmation(rules, after < before ? "downgrade" : "skipped-release", check);
   }
   check.gate.place = head.release_place;
@@ -89,7 +89,7 @@ void add_changes_around_files(const Inputs& base, const Inputs& head, const Gate
     return SourceFile{inputs.scenario.name, is_written_scenario(inputs) ? inputs.scenario.text : ""};
   };
   if (!stray_changes(own_keys(base), own_keys(head), Caution::all_changes).empty())
-    add("the scenario", "its own keys are not judged without figures");
+    add("the scenario", "its own keys cannot be judged without a model of the cluster");
   if (head.basis->limits.empty())
     add("the kind of cluster", "only the new files can be modelled, so check them with 'nines run'");
   if (rules.has_real_paths && has_compose_moved(*base.basis, *head.basis))
@@ -112,7 +112,7 @@ Gated gate_of_settings(const Inputs& base, const Inputs& head, const GateRules& 
   add_changes_around_files(base, head, rules, changes);
   const auto is_harmful = [](const FileChange& one) { return one.status == FileChange::Status::harmful; };
   if (std::ranges::none_of(changes, is_harmful))
-    checks.push_back(passed_check("no setting gives up safety", "no change is known to be harmful",
+    checks.push_back(passed_check("no setting reduces safety", "no change is known to be harmful",
                                   {"Unsafe changes", "-", "none"}));
 
   Gated gated;

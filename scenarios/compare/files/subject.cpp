@@ -172,9 +172,9 @@ std::optional<std::string> why_unrelated(const KeyPath& path) {
 std::optional<std::string> why_unrelated(const RawDifference& one, const RawTree& before,
                                          const RawTree& after) {
   if (is_of_client_service(one, before, after)) return "it changes only how clients reach the cluster";
-  if (is_of_sidecar(one, before, after)) return "it belongs to another program";
-  if (is_volume_of_sidecars(one, before, after)) return "it belongs to another program";
-  if (is_of_other_database(one, before, after)) return "it belongs to another program";
+  if (is_of_sidecar(one, before, after)) return "it belongs to another service";
+  if (is_volume_of_sidecars(one, before, after)) return "it belongs to another service";
+  if (is_of_other_database(one, before, after)) return "it belongs to another service";
   return may_hide_command(one) ? std::nullopt : why_unrelated(one);
 }
 

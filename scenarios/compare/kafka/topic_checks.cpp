@@ -82,7 +82,7 @@ std::optional<Weakening> weakening_of(const Topic& was, const Topic& is) {
   const auto of_copies = [&](const char* what) { return Weakening{what, copies_said(was), copies_said(is)}; };
   if (is.replication < was.replication) return of_copies("has fewer replicas");
   if (is.min_replicas < was.min_replicas) return of_copies("has a lower min.insync.replicas");
-  if (is.tolerated() == 0 && was.tolerated() > 0) return of_copies("stops with every restart of a broker");
+  if (is.tolerated() == 0 && was.tolerated() > 0) return of_copies("stops whenever a broker restarts");
   if (is.tolerated() < was.tolerated() && was.min_replicas > 1)
     return of_copies("tolerates fewer failed brokers");
   if (is.unclean_election && !was.unclean_election)
@@ -102,7 +102,7 @@ std::optional<Weakening> weakness_of_new(const Topic& is) {
   const char* flaw = is.replication == 1   ? "one replica"
                      : is.tolerated() == 0 ? "no replica to spare"
                      : is.unclean_election ? "unclean elections"
-                                           : "a minimum of 1";
+                                           : "min.insync.replicas=1";
   return Weakening{std::string("is new, and has ") + flaw, "-", copies_said(is)};
 }
 
@@ -112,7 +112,7 @@ Check check_of_topic(const Topic& topic, const std::string& of, const Weakening&
                                                     : "the usual topic") +
                            of;
   Check check = failed_check(name + " is as safe as it was", name + ' ' + change.what,
-                             fmt::format("BASE has {}, and HEAD {}", change.was, change.is),
+                             fmt::format("BASE has {}, and HEAD has {}", change.was, change.is),
                              {analysis::capitalized(name), change.was, change.is});
   if (!topic.places.empty()) check.gate.place = topic.places.front();
   return check;
@@ -213,7 +213,7 @@ void put_steps_of_topics(const Side& base, const Side& head, const ClusterPair& 
     if (is.partitions > was.partitions)
       add("", "More partitions of ", &Topic::partitions, steps.more_partitions);
     if (is.replication != was.replication)
-      add("replication", "Another replication of ", &Topic::replication, steps.replication);
+      add("replication", "Changed replication of ", &Topic::replication, steps.replication);
   }
 }
 

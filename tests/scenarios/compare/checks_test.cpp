@@ -87,15 +87,15 @@ TEST_F(DefaultChecks, EqualScenariosPassWhateverIsWrongWithThem) {
   const Gated gated = gate(broken, broken, {.tolerances = {}, .strict = true});
   EXPECT_EQ(analysis::worst(gated.gates), Verdict::passed);
   EXPECT_THAT(gated.unjudged, IsEmpty());
-  EXPECT_EQ(gate_called(gated, "the load is carried").row.remark, "as before");
+  EXPECT_EQ(gate_called(gated, "the load is sustained").row.remark, "as before");
   EXPECT_EQ(gate_called(gated, "cost.month <= 5").row.remark, "as before");
 }
 
 TEST_F(DefaultChecks, StopAClusterThatBecomesTooSmallAtTheLineThatDidIt) {
   const Gated gated = gate(side(), side({{"cpu: 2", "cpu: 0.25"}, {"64Gi", "80Gi"}}), {});
-  const analysis::Gate load = gate_called(gated, "the load is carried");
+  const analysis::Gate load = gate_called(gated, "the load is sustained");
   EXPECT_EQ(load.verdict, Verdict::failed);
-  EXPECT_THAT(load.summary, StartsWith("the cluster is too small for its load: it carries "));
+  EXPECT_THAT(load.summary, StartsWith("the cluster is too small for its load: it sustains "));
   EXPECT_EQ(load.place.line, 20);
   EXPECT_THROW(gate_called(gated, "no new alarm"), std::runtime_error);  // The alarm would say the same again.
 }
@@ -114,13 +114,13 @@ TEST_F(DefaultChecks, StopALoadThatIsCarriedOnlyWhileAllZonesRun) {
   const Side head = side({{"cpu: 2", "cpu: 1"}, {"100/s", std::to_string(static_cast<int>(0.95 * healthy)) + "/s"}});
   const GateRules rules = failing_on({"load"});
   for (const Side& before : {base, stored(base, 10)})
-    EXPECT_THAT(failures(before, head, rules), ElementsAre("the load is carried after a node fails", "the load is carried after a zone fails"));
+    EXPECT_THAT(failures(before, head, rules), ElementsAre("the load is sustained after a node fails", "the load is sustained after a zone fails"));
 }
 
 // A cluster in one zone has no throughput.zone_lost.
 TEST_F(DefaultChecks, StopAMoveIntoOneZone) {
   const Side base = side(), head = side({{"eu-west-1/*", "eu-west-1/a"}});
-  EXPECT_EQ(gate_called(gate(base, head, {}), "the load is carried after a zone").summary, "the cluster stops after a zone fails");
+  EXPECT_EQ(gate_called(gate(base, head, {}), "the load is sustained after a zone").summary, "the cluster stops after a zone fails");
   EXPECT_THAT(failures(head, base, failing_on({"load"})), IsEmpty());
 }
 
@@ -253,7 +253,7 @@ TEST_F(DefaultChecks, NameAChangeThatMovesNoFigureAlsoNextToOneThatDoes) {
   for (const Edits& edits : {Edits{{"8Gi", "6Gi"}}, Edits{{"8Gi", "6Gi"}, {"cpu: 2", "cpu: 0.5"}}}) {
     const Gated gated = gate(base, side(edits), {});
     ASSERT_EQ(gated.unjudged.size(), 1u);
-    EXPECT_EQ(gated.unjudged[0].because, "cluster.resources.memory: 8Gi -> 6Gi (shop.yaml:21): it moves no judged figure");
+    EXPECT_EQ(gated.unjudged[0].because, "cluster.resources.memory: 8Gi -> 6Gi (shop.yaml:21): it affects none of the checked metrics");
     EXPECT_EQ(gated.unjudged[0].place.line, 21);
     EXPECT_FALSE(gated.unjudged[0].counts);
   }
@@ -267,7 +267,7 @@ TEST_F(DefaultChecks, FindAClusterAgainWhenASecondOneIsAdded) {
     return side({{cluster, "clusters:\n  " + first + settings + "  second" + settings}});
   };
   const Side base = side();
-  EXPECT_THAT(failures(base, two_clusters("cluster")), Contains("the load of cluster is carried"));
+  EXPECT_THAT(failures(base, two_clusters("cluster")), Contains("the load of cluster is sustained"));
   EXPECT_EQ(gate_called(gate(base, two_clusters("renamed"), {}), "the clusters").verdict, Verdict::undecided);
 }
 

@@ -63,7 +63,7 @@ TEST(Compare, GivesNoPriceToWhatChanceMayHaveAvoided) {
   EXPECT_EQ(doubtful.rows[1][3].text, "-");
   EXPECT_EQ(doubtful.rows[1][against].text, "not distinguishable from small");
   const analysis::Sheet unlucky = sheet(comparison({small, about(answer("dear", 900, 510), 460, 560)}), "price");
-  EXPECT_EQ(unlucky.rows[1][against].text, "beaten by small, not beyond doubt");
+  EXPECT_EQ(unlucky.rows[1][against].text, "beaten by small, within the uncertainty");
   EXPECT_EQ(sheet(comparison({small, about(answer("dear", 900, 700), 600, 800)}), "price").rows[1][against].text, "beaten by small");
   // The next design is compared with the last one that is certainly worth its price.
   const analysis::Sheet three =

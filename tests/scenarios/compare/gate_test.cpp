@@ -105,7 +105,7 @@ TEST(Gating, PairsOnlyWhereItIsKnownHowLongAnOutageCanLast) {
   head.signature().reset();
   const analysis::Gate apart = of(gate(base, head, {}), "downtime");
   EXPECT_NE(apart.because.find("not distinguishable"), std::string::npos) << apart.because;
-  EXPECT_NE(apart.because.find("unpaired: how long an outage can last is not known of HEAD"), std::string::npos) << apart.because;
+  EXPECT_NE(apart.because.find("unpaired: the longest possible outage is not known for HEAD"), std::string::npos) << apart.because;
   head.signature() = DesignSignature{.longest_s = 12 * 3600};
   EXPECT_NE(of(gate(base, head, {}), "downtime").because.find("not distinguishable"), std::string::npos);
 }
@@ -121,8 +121,8 @@ TEST(Gating, SaysHowMuchOfTheStormsIsCommon) {
   EXPECT_NE(told({"node-loss 1 a", "node-loss 1 b"}).find("under the same random failures"), std::string::npos);
   const std::string some = told({"node-loss 1 a", "node-loss 1 c", "node-loss 1 d"});
   EXPECT_EQ(some.find("under the same random failures"), std::string::npos) << some;
-  EXPECT_NE(some.find("; 1 of 3 sources of faults in common)"), std::string::npos) << some;
-  EXPECT_NE(some.find("of 2 sources of faults in BASE and 3 in HEAD 1 are the same"), std::string::npos) << some;
+  EXPECT_NE(some.find("; 1 of 3 fault sources in common)"), std::string::npos) << some;
+  EXPECT_NE(some.find("of 2 fault sources in BASE and 3 in HEAD 1 are the same"), std::string::npos) << some;
   const std::string none = told({"node-loss 1 c", "node-loss 1 d"});
   EXPECT_EQ(none.find("under the same random failures"), std::string::npos) << none;
   EXPECT_NE(none.find("; under different random failures)"), std::string::npos) << none;
@@ -137,7 +137,7 @@ TEST(Gating, KnowsOneWorldWhenItMeetsItTwice) {
   const auto verdicts = [&] { return analysis::worst(gate(base, head, strict).gates); };
   EXPECT_EQ(verdicts(), Verdict::passed);
   EXPECT_EQ(of(gate(base, head, strict), "downtime").because,
-            "the same: 35 min a year in BASE, 35 min a year in HEAD: 0 (exact: one world under one seed)");
+            "the same: 35 min a year in BASE, 35 min a year in HEAD: 0 (exact: the same model and the same seed)");
   // A different load affects the throughput but not the downtime.
   head.signature()->load.emplace_back().demand_per_s = 5;
   EXPECT_NE(of(gate(base, head, strict), "throughput.long_run").because.find("; unpaired)"), std::string::npos);
@@ -222,14 +222,14 @@ TEST(Gating, IsUndecidedWhereATolerancesMetricCannotBeCompared) {
   rules.tolerances = {*read_tolerance("cost.month=50 EUR")};
   const Gated foreign = gate(side("base"), side("head"), rules);
   EXPECT_EQ(of(foreign, "cost.month").verdict, Verdict::undecided);
-  EXPECT_EQ(of(foreign, "cost.month").because, "cannot be compared: its tolerance is in EUR, the bill in USD");
+  EXPECT_EQ(of(foreign, "cost.month").because, "cannot be compared: its tolerance is in EUR, but the bill is in USD");
   EXPECT_NE(of(foreign, "cost.month").text.find("by more than 50 EUR"), std::string::npos) << of(foreign, "cost.month").text;
   rules.tolerances = {*read_tolerance("failover.p99=5%")};
   Side head = side("head");
   head.metrics.erase(head.metrics.begin() + 2);
   EXPECT_EQ(of(gate(side("base"), head, rules), "failover.p99").because, "cannot be compared: only BASE has it");
   rules.tolerances = {*read_tolerance("ordres.cost.month=5%")};
-  EXPECT_EQ(of(gate(side("base"), side("head"), rules), "ordres.cost.month").because, "cannot be compared: neither answer has it");
+  EXPECT_EQ(of(gate(side("base"), side("head"), rules), "ordres.cost.month").because, "cannot be compared: neither result has it");
 }
 
 TEST(Gating, RefusesATolerancesMetricThatIsNotJudged) {
@@ -244,7 +244,8 @@ TEST(Gating, RefusesATolerancesMetricThatIsNotJudged) {
   rules.metrics = {"orders.uptime.all", "cost.month"};
   EXPECT_EQ(why("uptime.all=5%"), "");
   EXPECT_EQ(why("failover.p99=1s"),
-            "--tolerance failover.p99=1s is of a metric that is not judged; judged: orders.uptime.all, cost.month; --fail-on names what is");
+            "--tolerance failover.p99=1s refers to a metric that is not judged. The judged metrics are orders.uptime.all, cost.month. Use --fail-on "
+            "to choose them");
   EXPECT_NE(why("shipping.uptime.all=5%"), "");
 }
 
@@ -279,7 +280,7 @@ TEST(Gating, IsUndecidedWhereNothingIsJudged) {
   head.metrics = {exactly("throughput.healthy", 100, "1/s")};
   const Gated gated = gate(side("base"), head, {});
   EXPECT_EQ(analysis::worst(gated.gates), Verdict::undecided);
-  EXPECT_NE(of(gated, "something is judged").because.find("nothing could be judged: of downtime.minutes_per_year, failover.p99"), std::string::npos);
+  EXPECT_NE(of(gated, "something is judged").because.find("none of these can be compared: downtime.minutes_per_year, failover.p99"), std::string::npos);
   EXPECT_THROW(of(gate(side("base"), side("head"), {}), "something is judged"), std::runtime_error);
 }
 

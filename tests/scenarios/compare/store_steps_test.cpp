@@ -127,30 +127,30 @@ TEST(StoreSteps, TheMountStandsForAFolderThatOnlyTheImageKnows) {
   const std::string set = as_stateful_set({"bitnami/etcd:3.5.9", "--debug", "UNUSED"}, {});
   EXPECT_EQ(steps(set, "mountPath: /store", "mountPath: /store/"), "");
   EXPECT_EQ(steps(set, "bitnami/", "bitnamilegacy/"), "");
-  EXPECT_EQ(steps(set, "mountPath: /store", "mountPath: /srv"), "Another folder of the data");
-  EXPECT_EQ(steps(set, "subPath: \"\"", "subPath: a"), "Another folder of the data");
+  EXPECT_EQ(steps(set, "mountPath: /store", "mountPath: /srv"), "Another data folder");
+  EXPECT_EQ(steps(set, "subPath: \"\"", "subPath: a"), "Another data folder");
   EXPECT_EQ(steps(set, "{name: data, mountPath: /store, subPath: \"\"}", ""), "Volumes no longer used");
-  EXPECT_EQ(steps(set, "bitnami/", "quay.io/coreos/"), "Another folder of the data?");
-  EXPECT_EQ(steps(set, "--debug", "--data-dir=/store"), "Another folder of the data?");
+  EXPECT_EQ(steps(set, "bitnami/", "quay.io/coreos/"), "Another data folder?");
+  EXPECT_EQ(steps(set, "--debug", "--data-dir=/store"), "Another data folder?");
 }
 
 TEST(StoreSteps, AMountInsideOfTheFolderMayHideTheDataOfAnyProduct) {
   for (const Server& server : servers) {
     const std::string set = as_stateful_set(server, {}), service = as_service(server, {});
-    EXPECT_EQ(steps(set, "volumeMounts: [", "volumeMounts: [{name: t, mountPath: /store/log}, "), "Another folder of the data?") << server.image;
+    EXPECT_EQ(steps(set, "volumeMounts: [", "volumeMounts: [{name: t, mountPath: /store/log}, "), "Another data folder?") << server.image;
     EXPECT_EQ(steps(set, "volumeMounts: [", "volumeMounts: [{name: t, mountPath: /stores}, "), "") << server.image;
-    EXPECT_EQ(steps(service, "    volumes:", "    tmpfs: [/store/log]\n    volumes:"), "Another folder of the data?") << server.image;
+    EXPECT_EQ(steps(service, "    volumes:", "    tmpfs: [/store/log]\n    volumes:"), "Another data folder?") << server.image;
   }
 }
 
 TEST(StoreSteps, TheFolderOfEtcdsLogAndTheWorkingDirectoryCount) {
   const std::string set = as_stateful_set({"etcd:v3.6.2", "--data-dir=FOLDER, --wal-dir=FOLDER/wal", "UNUSED"}, {});
   EXPECT_EQ(steps(set, "/store", "/srv"), "");
-  EXPECT_EQ(steps(set, "/store/wal", "/store/log"), "Another folder of the data");
-  EXPECT_EQ(steps(set, "/store/wal", "/wal"), "Another folder of the data");
-  EXPECT_EQ(steps(set, ", --wal-dir=/store/wal", ""), "Another folder of the data?");
+  EXPECT_EQ(steps(set, "/store/wal", "/store/log"), "Another data folder");
+  EXPECT_EQ(steps(set, "/store/wal", "/wal"), "Another data folder");
+  EXPECT_EQ(steps(set, ", --wal-dir=/store/wal", ""), "Another data folder?");
   EXPECT_EQ(steps(set, "args:", "workingDir: /srv, args:"), "") << "all paths are absolute";
-  EXPECT_EQ(steps(as_stateful_set({"etcd:v3.6.2", "--debug", "UNUSED"}, {}), "args:", "workingDir: /srv, args:"), "Another folder of the data?");
+  EXPECT_EQ(steps(as_stateful_set({"etcd:v3.6.2", "--debug", "UNUSED"}, {}), "args:", "workingDir: /srv, args:"), "Another data folder?");
 }
 
 TEST(StoreSteps, MembersCannotSwapTheirVolumes) {
@@ -175,8 +175,8 @@ TEST(StoreSteps, EachImageOfCamundaHasItsOwnFolder) {
 TEST(StoreSteps, ASettingMovesTheFolderOfCamunda) {
   const std::string values = "orchestration: {clusterSize: '3', env: [{name: TZ, value: /usr/local/camunda/data}]}";
   EXPECT_EQ(steps(values, "TZ", "ZEEBE_BROKER_DATA_DIRECTORY"), "");
-  EXPECT_EQ(steps(values, "TZ, value: /usr/local/camunda/data", "ZEEBE_BROKER_DATA_DIRECTORY, value: data/log"), "Another folder of the data");
-  EXPECT_EQ(steps("zeebe: {broker: {cluster: {clusterSize: 3}, data: {directory: /srv/a}}}", "/srv/a", "/srv/b"), "Another folder of the data");
+  EXPECT_EQ(steps(values, "TZ, value: /usr/local/camunda/data", "ZEEBE_BROKER_DATA_DIRECTORY, value: data/log"), "Another data folder");
+  EXPECT_EQ(steps("zeebe: {broker: {cluster: {clusterSize: 3}, data: {directory: /srv/a}}}", "/srv/a", "/srv/b"), "Another data folder");
 }
 
 TEST(StoreSteps, UpTo87TheExportersPrefixNamesTheIndices) {
@@ -264,7 +264,7 @@ TEST(StoreSteps, OperatorsNameTheirClaims) {
   EXPECT_EQ(steps(redpanda, "Override: main", "Override: other"), "Renamed volumes");
   const std::string queues = resource("rabbitmq.com", "RabbitmqCluster", R"({override: {statefulSet: {spec: {template: {spec: {containers: [
     {name: rabbitmq, volumeMounts: [{name: persistence, mountPath: /var/lib/rabbitmq/mnesia/}]}]}}}}}})");
-  EXPECT_EQ(steps(queues, "mnesia/", "mnesia/, subPath: a"), "Another folder of the data");
+  EXPECT_EQ(steps(queues, "mnesia/", "mnesia/, subPath: a"), "Another data folder");
   const std::string keys =
       resource("etcd.improbable.io", "EtcdCluster", "{replicas: 3, storage: {volumeClaimTemplate: {spec: {storageClassName: a}}}}");
   EXPECT_EQ(steps(keys, "improbable", "aenix"), "Renamed volumes");
@@ -274,7 +274,7 @@ TEST(StoreSteps, OperatorsNameTheirClaims) {
   const std::string kafka = controllers + replace_all_copy(brokers, "name: main", "name: topics");
   EXPECT_EQ(steps(kafka, "topics", "other"), "Renamed volumes");
   EXPECT_EQ(steps(kafka, "id: 1", "id: 2"), "Renamed volumes");
-  EXPECT_EQ(steps(kafka, "id: 1", "id: 1, class: gp3"), "Another class of volumes");
+  EXPECT_EQ(steps(kafka, "id: 1", "id: 1, class: gp3"), "Another storage class");
   EXPECT_EQ(steps(kafka, "replicas: 4", "replicas: 3"), "Volumes no longer used");
   EXPECT_EQ(steps(kafka, "replicas: 4", "replicas: 5"), "");
 }
