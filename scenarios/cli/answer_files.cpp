@@ -61,7 +61,7 @@ std::vector<std::string> wrong_answer_files(const Arguments& arguments) {
   std::vector<std::string> messages;
   for (const std::string& path : arguments.answer_paths)
     if (!answer_file(arguments, path))
-      messages.push_back(fmt::format("the extension of {} must say what to write: nines {} writes {}", shown(path), word(arguments.command),
+      messages.push_back(fmt::format("the extension of {} must name an output format. nines {} writes {}", shown(path), word(arguments.command),
                                      listed(extensions_of(arguments.command))));
   return messages;
 }

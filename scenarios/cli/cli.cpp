@@ -69,8 +69,8 @@ Exit dispatch(int argc, char** argv, Ranks* ranks) {
 std::string message_of(const std::exception& error) {
   const auto* const of_system = dynamic_cast<const std::system_error*>(&error);
   if (of_system != nullptr && of_system->code() == std::errc::resource_unavailable_try_again)
-    return "the system refuses to start another thread: use fewer --jobs or MPI ranks, or raise its limits (ulimit -u, ulimit -v)";
-  return std::string("this is a bug of nines, please report it: ") + error.what();
+    return "the system refuses to start another thread. Use fewer --jobs or MPI ranks, or raise the limits (ulimit -u, ulimit -v)";
+  return std::string("this is a bug in nines, please report it: ") + error.what();
 }
 
 // Each replication allocates and frees a few megabytes. By default glibc returns them to the kernel every time, which costs a tenth of a small

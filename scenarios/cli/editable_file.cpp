@@ -35,7 +35,7 @@ Result<std::string> keep_copy(const std::filesystem::path& file, const std::stri
   for (int next = 2; std::filesystem::exists(std::filesystem::symlink_status(copy, error)); ++next) copy = fmt::format("{}.{}.bak", name, next);
   std::filesystem::create_hard_link(file, copy, error);
   if (error) std::filesystem::copy_file(file, copy, error);
-  if (error) return fail(Place{}, fmt::format("cannot keep {} as {}, so it is not replaced: {}", name, copy, error.message()));
+  if (error) return fail(Place{}, fmt::format("cannot back up {} as {}, so it is not replaced: {}", name, copy, error.message()));
   return copy;
 }
 
@@ -50,7 +50,7 @@ Result<void> write_editable(const std::string& path, const std::string& text) {
   if (const auto real = std::filesystem::canonical(path, ignored); holds_users_work(real, text)) {
     const auto copy = keep_copy(real, std::filesystem::is_symlink(path, ignored) ? real.string() : path);
     if (!copy) return fail(copy.error());
-    log_warning(fmt::format("{} was not written by nines, or was edited since: the old file is kept as {}", path, *copy));
+    log_warning(fmt::format("{} was not written by nines, or has been edited since. The old file is kept as {}", path, *copy));
   }
   return file->commit();
 }

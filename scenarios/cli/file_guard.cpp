@@ -69,7 +69,7 @@ void check_input(const std::vector<NamedOutput>& outputs, const std::string& inp
   if (!std::filesystem::is_regular_file(path, ignored)) return;
   for (const NamedOutput& output : outputs)
     if (replaces(output, path))
-      throw FileClash{fmt::format("{} would replace {}, which this command reads: name another file", output.option, shown(input == "-" ? output.path : input))};
+      throw FileClash{fmt::format("{} would overwrite {}, which this command reads. Choose another file", output.option, shown(input == "-" ? output.path : input))};
 }
 
 void check_outputs(const std::vector<NamedOutput>& outputs) {

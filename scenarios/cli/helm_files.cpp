@@ -52,7 +52,7 @@ Result<void> write_scenario_of_values(const std::string& values_path, const Scen
 
 std::string helm_files_said(const std::string& values_path) {
   const std::string scenario = scenario_next_to(values_path);
-  return "Helm values written to " + values_path + ". The figures hold only if you do what their first lines list." +
+  return "Wrote the Helm values to " + values_path + ". The figures apply only if you follow the instructions at the top of that file." +
          (scenario.empty() ? "" : " To check later edits: nines run " + quoted(scenario));
 }
 

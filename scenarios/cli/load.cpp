@@ -84,7 +84,8 @@ tl::expected<SourceFile, Refusal> scenario_beside(const std::string& operand, co
   auto source = source_of(operand);
   if (!source) return source;
   if (kind_of(source->text) == FileKind::scenario) return source;
-  return refuse(Exit::scenario_invalid, render({{scenario.place, "'" + scenario.text + "' is no scenario itself; name the scenario that it uses"}}, file.text));
+  return refuse(Exit::scenario_invalid,
+                render({{scenario.place, "'" + scenario.text + "' is not a scenario itself. Name the scenario that it uses"}}, file.text));
 }
 
 // The reader of scenarios would call every key of such a file unknown.
@@ -95,8 +96,8 @@ Errors errors_of_foreign_file(const SourceFile& file) {
   for (const char* key : {"apiVersion", "kind", "metadata", "topology", "from"})
     if (root->find(key) != nullptr) return {};
   return {{root->place,
-           "this is neither a scenario, which begins with 'apiVersion: nines/v1', nor a deployment of a known form. "
-           "For the values of a chart other than Camunda's, give the output of 'helm template'"}};
+           "this is neither a scenario (which begins with 'apiVersion: nines/v1') nor a deployment in a known format. For a Helm chart other than "
+           "Camunda's, give the output of 'helm template' instead of the values"}};
 }
 
 // The inputs of the scenario at `place`, which is the last of `texts`. Its catalogue files and its basis are looked up in `stored` first. If it is a
@@ -175,7 +176,7 @@ void log_warnings(const Scenario& scenario, const Basis* basis, const std::vecto
   }
   log_plain(render(first, std::string_view(), "warning"));
   if (const std::size_t more = scenario.warnings.size() - first.size(); more > 0)
-    log_warning(fmt::format("{} more warnings about these files: nines validate {}", more, quoted(scenario.file)));
+    log_warning(fmt::format("there are {} more warnings about these files. To see them, run nines validate {}", more, quoted(scenario.file)));
 }
 
 Result<SharedBasis> attached_basis(const Attachments& stored) {
@@ -212,9 +213,9 @@ tl::expected<Loaded, Refusal> load(const std::string& operand, const Catalogs& c
   Loaded loaded;
   loaded.texts = {*source};
   const FileKind kind = kind_of(source->text);
-  if (kind == FileKind::sweep) return refuse_because(Exit::usage, source->name + " is a sweep: use 'nines sweep'");
+  if (kind == FileKind::sweep) return refuse_because(Exit::usage, source->name + " is a sweep. Use 'nines sweep'");
   if (kind == FileKind::incident && wanted != Wanted::scenario_or_incident && text_of_it.empty())
-    return refuse_because(Exit::usage, source->name + " is an incident: use 'nines incident'");
+    return refuse_because(Exit::usage, source->name + " is an incident. Use 'nines incident'");
   std::string place = operand;  // The operand or path of the scenario. The path of its trace is relative to it.
   std::vector<Setting> applied = settings;
   std::optional<IncidentFile> incident;
@@ -325,7 +326,7 @@ tl::expected<LoadedSweep, Refusal> load_sweep(const std::string& operand, const 
   std::vector<SourceFile> texts{*source};
   std::string place = operand;  // The operand or path of the scenario. The path of its trace is relative to it.
   const FileKind kind = kind_of(source->text);
-  if (kind == FileKind::incident) return refuse_because(Exit::usage, source->name + " is an incident: use 'nines incident'");
+  if (kind == FileKind::incident) return refuse_because(Exit::usage, source->name + " is an incident. Use 'nines incident'");
   if (kind == FileKind::sweep) {
     const auto file = read_sweep_file(source->text, source->name);
     if (!file) return refuse(Exit::scenario_invalid, file.error(), texts);

@@ -74,7 +74,7 @@ Result<Arguments> recalled_advice(const Arguments& typed, const analysis::Proven
   argv.reserve(words.size());
   for (const std::string& one : words) argv.push_back(one.c_str());
   auto recorded = read_arguments(static_cast<int>(argv.size()), argv.data());
-  if (!recorded) return fail(Place{}, typed.from + " was made by a command that this program does not know: " + from.command);
+  if (!recorded) return fail(Place{}, typed.from + " was written by a command that this version does not recognise: " + from.command);
   Arguments out = typed;
   out.needs = std::move(recorded->needs);
   out.paper_title = std::move(recorded->paper_title);
@@ -94,7 +94,7 @@ Result<Arguments> with_stored_scenario(const Arguments& typed, const analysis::S
   const std::string& file = typed.operands.front();
   if (stored.kind == analysis::StoredInputs::Kind::run) return recalled(typed, {.provenance = from, .metrics = {}, .clusters = {}});
   const auto recorded = recorded_arguments(from.command);
-  if (!recorded) return fail(Place{}, file + " was made by a command that this program does not know: " + from.command);
+  if (!recorded) return fail(Place{}, file + " was written by a command that this version does not recognise: " + from.command);
   Arguments out = typed;
   out.scenario_text = from.scenario_text;
   out.attachments = still_stored(from.attachments, typed.settings);
@@ -130,10 +130,10 @@ tl::expected<LoadedSweep, Refusal> stored_sweep(const analysis::Provenance& from
 
 Result<Arguments> recalled(const Arguments& typed, const analysis::RunReading& run) {
   const std::string& file = typed.operands.front();
-  if (run.provenance.command.find(' ') == std::string::npos) return fail(Place{}, file + " does not say by which command it came about");
+  if (run.provenance.command.find(' ') == std::string::npos) return fail(Place{}, file + " does not record which command wrote it");
   const auto recorded = recorded_arguments(run.provenance.command);
   if (!recorded || recorded->command != Command::run)
-    return fail(Place{}, file + " was made by a command that this program does not know: " + run.provenance.command);
+    return fail(Place{}, file + " was written by a command that this version does not recognise: " + run.provenance.command);
 
   Arguments out = typed;
   out.scenario_text = run.provenance.scenario_text;

@@ -21,7 +21,7 @@ ProgressLine::Kind progress_kind(const Arguments& arguments) {
 }
 
 Exit exit_after(const Outcome& outcome) {
-  for (const Broken& broken : outcome.broken) log_error("a replication broke an invariant of nines itself: " + broken.what);
+  for (const Broken& broken : outcome.broken) log_error("a replication violated an internal invariant of nines: " + broken.what);
   if (!outcome.broken.empty()) return Exit::internal_error;
   return outcome.stop == Stop::interrupted ? Exit::interrupted : Exit::fine;
 }

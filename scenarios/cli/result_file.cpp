@@ -125,7 +125,7 @@ Result<std::optional<ResultFile>> read_result(const std::string& operand, const 
     // The library's messages quote the file, which may hold secrets.
     const auto* broken = dynamic_cast<const Json::parse_error*>(&error);
     const std::string why = broken != nullptr ? "not valid JSON at byte " + std::to_string(broken->byte) : "a value is missing or wrong";
-    return fail(Place{}, "cannot read " + operand + ": it is no answer of nines run --format json (" + why + ")");
+    return fail(Place{}, "cannot read " + operand + ": it is not a result of nines run --format json (" + why + ")");
   }
 }
 

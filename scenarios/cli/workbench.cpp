@@ -31,26 +31,27 @@ struct AskedOption {
 };
 constexpr AskedOption asked_options[] = {
     {"profile", "", "Product", "", "The product and its release", newest_camunda},
-    {"place", "", "Where it runs", "", "In a cloud, or on machines of your own", "cloud"},
-    {"cloud", "cloud", "Cloud", "", "It decides the machines and their prices"},
-    {"region", "cloud", "Region", "", "By its city", "frankfurt"},
-    {"data-in", "cloud", "Data must stay in", "germany", "The EU or a country. It applies to backups too"},
-    {"sites", "own", "Data centres", "berlin, hamburg", "Up to three names. To go on working without one of them, also give RPO and RTO"},
+    {"place", "", "Where it runs", "", "In a cloud or on-premises", "cloud"},
+    {"cloud", "cloud", "Cloud", "", "Determines the machine types and their prices"},
+    {"region", "cloud", "Region", "", "Choose it by city", "frankfurt"},
+    {"data-in", "cloud", "Data must stay in", "germany", "The EU or a country. This also applies to backups"},
+    {"sites", "own", "Data centres", "berlin, hamburg", "Up to three names. To survive the loss of one, also set the RPO and RTO"},
     {"halls", "own", "Halls in each", "2", "Rooms with their own power and cooling (default: 1), or a list such as 2,2,1"},
-    {"small-site", "own third", "The third data centre", "", "A small one holds only the vote that breaks a tie"},
-    {"round-trips", "own", "Round trip between them", "4ms", "What ping shows from one data centre to another"},
-    {"cores", "own", "vCPUs of a machine", "8", "Of the machines that you can get there"},
-    {"memory", "own", "Memory of a machine", "32GiB", "With its unit"},
-    {"price", "own", "Price of a machine", "250 EUR", "For a month, with its disks"},
+    {"small-site", "own third", "The third data centre", "", "A small one hosts only the tiebreaker"},
+    {"round-trips", "own", "Round trip between them", "4ms", "The ping time between the data centres"},
+    {"cores", "own", "vCPUs of a machine", "8", "For the machines that are available there"},
+    {"memory", "own", "Memory of a machine", "32GiB", "Include the unit"},
+    {"price", "own", "Price of a machine", "250 EUR", "Per month, including its disks"},
     {"load", "", "Load", "100/s", "Process instances, messages or bytes: 200/s, 20k/day, 20MB/s", "20,000/day"},
-    {"busy-hours", "", "Busy hours of a day", "8", "A day's load arrives in these hours (default: 8 for Camunda, else 24)"},
-    {"peak", "", "Peak load", "5/s", "The highest load (default: a quarter more than the usual one)"},
+    {"busy-hours", "", "Busy hours of a day", "8", "The daily load arrives within these hours (default: 8 for Camunda, otherwise 24)"},
+    {"peak", "", "Peak load", "5/s", "The highest load (default: 25 % above the usual load)"},
     {"growth", "", "Growth in a year", "40%"},
-    {"tasks", "instances", "Tasks per instance", "10", "The steps that workers do in one process. Ten are typical, but an empty field counts one"},
+    {"tasks", "instances", "Tasks per instance", "10", "The steps that workers perform in one process. Ten is typical. An empty field means one"},
     {"retention", "", "History is kept for", "30days", "Finished instances (default: 30 days), or messages (default: that of the product)"},
     {"uptime", "", "Availability", "99.9%", nullptr, "99.95%"},
-    {"rpo", "", "Data loss (RPO)", "1h", "How much recent data you can afford to lose with a data centre; 0s for none (default: a day)"},
-    {"rto", "", "Time to recover (RTO)", "4h", "How soon it must work again after a data centre is destroyed (default: any time)"},
+    {"rpo", "", "Data loss (RPO)", "1h",
+     "How much recent data you can afford to lose if a data centre is destroyed. Enter 0s for none (default: one day)"},
+    {"rto", "", "Time to recover (RTO)", "4h", "How soon the cluster must be back after a data centre is destroyed (default: no limit)"},
     {"platform", "", "Platform", "", "What the brokers run on (default: Kubernetes)"},
     {"budget", "", "Budget a month", "2500EUR"},
     {"downtime-cost", "", "An hour of downtime costs", "4000EUR"},
@@ -60,13 +61,12 @@ constexpr AskedOption asked_options[] = {
     {"coverage", "more", "Hours on call"},
     {"business-hours", "more", "Business hours", "8x5"},
     {"maintenance-window", "more", "Maintenance window"},
-    {"clients", "more", "Place of the clients"},
+    {"clients", "more", "Client location"},
     {"currency", "more", "Currency", "EUR"},
-    {"zones", "more", "Fewest zones", "2"},
+    {"zones", "more", "Minimum zones", "2"},
     {"regions", "more cloud", "Other regions", "paris"},
     {"machine", "more", "Machine type", "m7i.xlarge"},
-    {"machines", "more own", "Several kinds of machine", "",
-     "Instead of the one above: {small: {cores: 4, memory: 16GiB, price: 120 EUR/month}, ...}"},
+    {"machines", "more own", "Several machine types", "", "Instead of the one above: {small: {cores: 4, memory: 16GiB, price: 120 EUR/month}, ...}"},
     {"disk-price", "more own", "Price of disks", "0.10 EUR"},
     {"payload", "more", "Payload", "11KB", "The variables of one process instance, or the size of a message"},
     {"busiest-day", "more", "Busiest day", "150k"},
@@ -75,12 +75,12 @@ constexpr AskedOption asked_options[] = {
     {"running", "more instances", "Running instances", "1M", "How many run at the same time, if you do not know how long they run"},
     {"storage", "more instances", "Secondary storage"},
     {"hosting", "more instances", "Hosting of the storage"},
-    {"with", "more instances", "Further programs", "optimize"},
+    {"with", "more instances", "Additional services", "optimize"},
     {"optimize-retention", "more instances", "Optimize keeps", "180days", "How long Optimize keeps its history"},
     {"no-margin", "more", "No margin"},
-    {"only", "more", "Only designs with", "replicas=3", "Properties, with semicolons between them"},
-    {"without", "more", "No designs with", "zones=2", "Properties, with semicolons between them"},
-    {"title", "more", "Title of the paper", "", "It stands above the recommendation"},
+    {"only", "more", "Only designs with", "replicas=3", "Properties, separated by semicolons"},
+    {"without", "more", "No designs with", "zones=2", "Properties, separated by semicolons"},
+    {"title", "more", "Title of the paper", "", "Appears above the recommendation"},
     {"author", "more", "Author", "", "The name on the paper"}};
 
 // Empty for a field that takes a text. `option` may be null.
@@ -88,7 +88,7 @@ std::vector<serve::Choice> asked_choices(const std::string& name, const Option* 
   if (name == "profile") return serve::product_choices(embedded_catalogs());
   if (name == "cloud") return serve::cloud_choices(embedded_catalogs());
   if (name == "small-site") return {{"", "Is like the others"}, {"true", "Is small"}};
-  if (name == "place") return {{"cloud", "In a cloud"}, {"own", "In own data centres"}};
+  if (name == "place") return {{"cloud", "In a cloud"}, {"own", "On-premises"}};
   if (option != nullptr && option->placeholder[0] == '\0') return {{"", "No"}, {"true", "Yes"}};
   if (option == nullptr || option->value.words.empty()) return {};
   std::vector<serve::Choice> all{{"", "Default"}};
@@ -167,7 +167,8 @@ Result<FormValues> form_of_requirements(const std::string& text) {
   auto arguments = with_requirements({}, text, "");
   if (!arguments) return fail(arguments.error());
   const Needs& needs = arguments->needs;
-  if (!needs.business.bpmn.empty()) return fail(Place{}, "the page cannot open the files of 'bpmn'. Write 'tasks: 10' with your own number instead");
+  if (!needs.business.bpmn.empty())
+    return fail(Place{}, "the workbench cannot open the files under 'bpmn'. Write 'tasks: 10' with your own number instead");
   const std::vector<Option> table = options_into(*arguments);
   const Node root = parse_yaml(text, "").value_or(Node{});
   FormValues form;

@@ -74,8 +74,7 @@ std::optional<Finding> Arena::run() {
     } else if (!finding_ && !has_converged_) {
       for (raft::Member m = 0; story_ != nullptr && m < plan_.members; ++m)
         tell(name_of(m) + "  " + (runs(m) ? text_of(glance(cores_[m])) : "is stopped"));
-      found("liveness",
-            "the members that are whole did not elect a leader, commit and agree within " + std::to_string(seconds(plan_.patience)) + " s");
+      found("liveness", "the healthy members did not elect a leader, commit and agree within " + std::to_string(seconds(plan_.patience)) + " s");
     }
   } catch (const BrokenInvariant& broken) {
     // A broken invariant of the core counts as a finding.
@@ -100,7 +99,7 @@ void Arena::run_before(Instant t) {
   loop_.run_before(t, [&](Pending event) {
     // The longest runs need a tenth of this number. The limit stops runs in which messages cause more and more messages, and reports them as a bug.
     if (++executed_ > 3'000'000) {
-      found("storm", "three million events, and no end");
+      found("storm", "the run did not finish within three million events");
     } else {
       execute(event);
     }

@@ -5,7 +5,7 @@ namespace nines::fuzz {
 
 // Ends all faults. The members of Plan::core run with correct disks and clocks and exchange messages without loss. All other members stop for good.
 void Arena::heal() {
-  if (story_ != nullptr) tell("*   everything between the members of the core is whole again; the others stop for good");
+  if (story_ != nullptr) tell("*   all faults between the core members are healed, and the other members stop permanently");
   // Members that are in no current configuration are stopped too, because they would only disturb elections.
   MemberSet wanted;
   for (const raft::Core& core : cores_) wanted = wanted | core.configuration().members() | core.log().changes().back().configuration.members();
@@ -128,7 +128,7 @@ void Arena::probe() {
   if (converged()) {
     has_converged_ = true;
     coverage_.took(Turn::converged);
-    if (story_ != nullptr) tell("*   everybody has committed entry " + std::to_string(probe_index_));
+    if (story_ != nullptr) tell("*   all members have committed entry " + std::to_string(probe_index_));
     return;
   }
   const raft::Member l = leader();

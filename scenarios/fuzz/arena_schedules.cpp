@@ -131,7 +131,7 @@ void Arena::fell(std::uint32_t place_and_member) {
   if (whole_ || held.due <= now() || faults()[action.kind].hold != Hold::fell_leaders || has(held.grip.members, member) || processes_[member].lost)
     return;
   held.grip.members.insert(member);
-  if (story_ != nullptr) tell("*   " + name_of(member) + " falls");
+  if (story_ != nullptr) tell("*   " + name_of(member) + " goes down");
   if (faults()[action.kind].whom == Whom::leader) {
     if (runs(member)) crash(member, Tail::torn, action.word >> 20);
     ++processes_[member].down;

@@ -24,15 +24,15 @@ void Arena::tell_step(raft::Member member, const raft::Input& input, const Glanc
     return;
   }
   const std::string what = received != nullptr ? "hears " + name_of(received->message.from) + ": " + text_of(received->message)
-                           : std::holds_alternative<raft::Durable>(input)      ? "its disk is done"
-                           : std::holds_alternative<raft::TimedOut>(input)     ? "its timer runs out"
+                           : std::holds_alternative<raft::Durable>(input)      ? "its disk write completes"
+                           : std::holds_alternative<raft::TimedOut>(input)     ? "its timer expires"
                            : std::holds_alternative<raft::HandOver>(input)     ? "is told to hand over"
                            : std::holds_alternative<raft::Applied>(input)      ? "has applied"
                            : std::holds_alternative<raft::Campaign>(input)     ? "hears that the leader is gone"
                            : std::holds_alternative<raft::StepDown>(input)     ? "is told to step down"
                            : std::holds_alternative<raft::Read>(input)         ? "a client reads"
                            : std::holds_alternative<raft::TakeSnapshot>(input) ? "takes a snapshot"
-                           : std::holds_alternative<raft::Unreachable>(input)  ? "cannot reach somebody"
+                           : std::holds_alternative<raft::Unreachable>(input)  ? "cannot reach a peer"
                            : std::holds_alternative<raft::Reconfigure>(input)  ? "is asked for another configuration"
                                                                                : "a client calls";
   tell(name_of(member) + "  " + what + (changed.empty() ? "" : "  -> " + changed));

@@ -112,8 +112,8 @@ std::string Clients::lost(Safety& safety) const {
     if (call.state != Call::State::answered || call.index == 0) continue;
     const raft::Term term = safety.committed_term(call.index);
     if (term != call.term)
-      return "the answered command at " + std::to_string(call.index) + " of term " + std::to_string(call.term) + " is lost; there stands " +
-             (term == 0 ? std::string("nothing") : "an entry of term " + std::to_string(term));
+      return "the acknowledged command at " + std::to_string(call.index) + " of term " + std::to_string(call.term) +
+             " is lost. At that index there is " + (term == 0 ? std::string("nothing") : "an entry of term " + std::to_string(term));
   }
   return {};
 }

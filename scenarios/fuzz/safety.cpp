@@ -102,18 +102,18 @@ void Safety::check_memory(const Seen& before, const Seen& after, raft::Member me
   Acknowledgement& given = acknowledgements_[member];
   if (after.term != given.term) given = {};  // The leader of another term may replace these entries.
   if (!before.alive) {
-    if (after.term != before.durable_term) wrong(member, memory, "restarted in another term than the one on its disk");
-    if (after.vote != before.durable_vote) wrong(member, memory, "restarted with another vote than the one on its disk");
-    if (after.last != before.disk) wrong(member, memory, "restarted with another log than the one on its disk");
-    if (after.role != raft::Role::follower) wrong(member, memory, "restarted as something else than a follower");
+    if (after.term != before.durable_term) wrong(member, memory, "restarted with a different term than the one on its disk");
+    if (after.vote != before.durable_vote) wrong(member, memory, "restarted with a different vote than the one on its disk");
+    if (after.last != before.disk) wrong(member, memory, "restarted with a different log than the one on its disk");
+    if (after.role != raft::Role::follower) wrong(member, memory, "restarted in a role other than follower");
     if (promise_ == Promise::durable && after.last.index < given.up_to)
       wrong(member, acknowledgements, "restarted without entry " + number(given.up_to) + ", which it had acknowledged");
     return;
   }
-  if (after.term < before.term) wrong(member, order, "its term fell");
+  if (after.term < before.term) wrong(member, order, "its term decreased");
   if (after.term == before.term && before.vote != raft::nobody && after.vote != before.vote) wrong(member, order, "changed its vote within a term");
-  if (after.commit < before.commit) wrong(member, order, "its commit index fell");
-  if (after.durable_term < before.durable_term) wrong(member, order, "the term on its disk fell");
+  if (after.commit < before.commit) wrong(member, order, "its commit index decreased");
+  if (after.durable_term < before.durable_term) wrong(member, order, "the term on its disk decreased");
   if (after.durable_term == before.durable_term && before.durable_vote != raft::nobody && after.durable_vote != before.durable_vote)
     wrong(member, order, "the vote on its disk changed within a term");
 }
@@ -128,16 +128,16 @@ void Safety::check_log(const View& view, const Seen& before, const Seen& after, 
   if (appended_only) return;
   disks_to_check_ = true;
   Last at = after.base;
-  if (at.index > after.commit) wrong(member, state_machine, "forgot entries up to " + number(at.index) + " before they were committed");
+  if (at.index > after.commit) wrong(member, state_machine, "discarded entries up to " + number(at.index) + " before they were committed");
   for (const raft::Run& run : view.log) {
     if (run.first != at.index + 1 || run.count == 0) wrong(member, log_matching, "its log has a gap at " + number(run.first));
-    if (run.term < at.term) wrong(member, log_matching, "the terms of its log fall at " + number(run.first));
+    if (run.term < at.term) wrong(member, log_matching, "the terms of its log decrease at " + number(run.first));
     if (run.term != at.term) {
       Origin& known = origin(run.term);
       if (!known.known) known = {true, at};
       if (known.before != at)
         wrong(member, log_matching,
-              "the entries of term " + number(run.term) + " begin after " + number(at.index) + ", elsewhere after " + number(known.before.index));
+              "the entries of term " + number(run.term) + " begin after " + number(at.index) + ", but on another member after " + number(known.before.index));
     }
     at = {run.first + run.count - 1, run.term};
   }
@@ -153,7 +153,7 @@ void Safety::led(raft::Term term, raft::Member member) {
     known.member = member;
     ++elections_;
   }
-  if (known.member != member) wrong(member, election_safety, "leads term " + number(term) + " like member " + number(known.member));
+  if (known.member != member) wrong(member, election_safety, "leads term " + number(term) + ", and so does member " + number(known.member));
 }
 
 void Safety::check_new_leader(const View& view, const Seen& before, const Seen& after, raft::Member member) {
@@ -168,7 +168,7 @@ void Safety::check_new_leader(const View& view, const Seen& before, const Seen& 
     if (views_[m].durable_term > after.term || (views_[m].durable_term == after.term && views_[m].durable_vote == member)) votes.insert(m);
   for (const auto& [m, old] : replaced_)
     if (old.durable_term > after.term || (old.durable_term == after.term && old.durable_vote == member)) votes.insert(m);
-  if (!has_quorum(votes, view)) wrong(member, votes_on_disk, "leads term " + number(after.term) + " with too few votes on disks");
+  if (!has_quorum(votes, view)) wrong(member, votes_on_disk, "leads term " + number(after.term) + " with too few persisted votes");
 }
 
 void Safety::check_commit(const View& view, const Seen& after, raft::Member member) {
@@ -176,7 +176,8 @@ void Safety::check_commit(const View& view, const Seen& after, raft::Member memb
   if (after.commit <= committed_.index) {
     if (term_in(committed_, after.commit) != term)
       wrong(member, state_machine,
-            "committed entry " + number(after.commit) + " of term " + number(term) + ", others one of term " + number(term_in(committed_, after.commit)));
+            "committed entry " + number(after.commit) + " of term " + number(term) + ", but other members committed one of term " +
+                number(term_in(committed_, after.commit)));
     return;
   }
   if (committed_.index > 0 && term_in(view, committed_.index) != committed_.term)
@@ -222,7 +223,7 @@ void Safety::check_claim(raft::Member member) {
   const Last claim = seen_[member].disk, disk = written_[member];
   if (term_in(disk, claim.index) != claim.term)
     wrong(member, memory,
-          "takes entry " + number(claim.index) + " of term " + number(claim.term) + " for durable, and its disk ends with entry " +
+          "treats entry " + number(claim.index) + " of term " + number(claim.term) + " as durable, but its disk ends with entry " +
               number(disk.index) + " of term " + number(disk.term));
 }
 

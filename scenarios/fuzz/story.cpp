@@ -87,7 +87,7 @@ std::string difference(const Glance& a, const Glance& b) {
   if (a.commit != b.commit) say("commit " + std::to_string(b.commit));
   if (a.base != b.base) say("log begins after " + std::to_string(b.base));
   if (a.configuration != b.configuration) say("voters " + text_of(b.configuration));
-  if (a.quiescent != b.quiescent) say(b.quiescent ? "falls silent" : "wakes");
+  if (a.quiescent != b.quiescent) say(b.quiescent ? "goes quiet" : "wakes");
   return text;
 }
 

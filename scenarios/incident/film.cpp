@@ -258,7 +258,7 @@ class Cutter {
       const FilmSubject lost = lost_at(fault.from, outages_), stuck = lost_at(fault.from, played_.record.quorum_losses);
       const FilmSubject gone = changed(fault.from, BrokerChangeKind::stopped);
       const bool all_are_stuck = std::is_permutation(lost.numbers.begin(), lost.numbers.end(), stuck.numbers.begin(), stuck.numbers.end());
-      if (!gone.empty() && !fault.hits_broker) why = gone.with_verb(" stops", " stop") + " with it. ";
+      if (!gone.empty() && !fault.hits_broker) why = gone.with_verb(" stops", " stop") + " as a result. ";
       const ReplicaWords words = replica_words(played_);
       const auto [of_one, of_several] = all_are_stuck ? words.without_quorum : words.with_quorum;
       if (lost.empty())
@@ -285,7 +285,7 @@ class Cutter {
       return one.from == fault.to && fault.label.find(one.where + ' ') != std::string::npos;
     });
     if (start != starts.end()) {
-      say({at, std::exchange(mark, ""), "The fault ends, and the start begins.", "It takes " + start_words(*start) + '.'});
+      say({at, std::exchange(mark, ""), "The fault ends, and the brokers begin to start.", "Startup takes " + start_words(*start) + '.'});
       at += start->start.counts();
       if (at >= Instant{} + film_.length) return;
     }
@@ -293,13 +293,13 @@ class Cutter {
     const FilmSubject resumed = changed(at, BrokerChangeKind::resumed);
     const bool stay_down = !gone.empty() && back.empty() && resumed.empty();
     const std::string returns = !resumed.empty() ? resumed.with_verb(" resumes.", " resume.")
-                                : stay_down      ? "The fault ends, but the brokers stay stopped."
+                                : stay_down      ? "The fault ends, but the brokers remain stopped."
                                 : back.empty()   ? "The fault ends: " + fault.short_label + "."
                                                  : back.with_verb(" runs again.", " run again.");
     say({at, mark, returns,
          !resumed.empty()              ? "A leader that was replaced during the pause steps down as soon as it learns of the new one."
-         : stay_down                   ? "Operators have to start them again, or another fault still stops them."
-         : back.empty()                ? "Messages and disks work as before."
+         : stay_down                   ? "Either operators have to restart them, or another fault is keeping them down."
+         : back.empty()                ? "The network and the disks work normally again."
          : is_down(at - 1ns, at + 1ns) ? "Some partitions still need a leader. Their replicas can elect one now."
                                        : replica_words(played_).on_return});
   }
@@ -356,7 +356,7 @@ class Cutter {
       effects += (effects.empty() ? "" : " ") + analysis::capitalized(effect) + '.';
     if (!effects.empty() && !played_.faults.empty())
       say({std::min(played_.faults.back().to, Instant{} + played_.incident.length - 2s) + 1s, "",
-           "Real faults of this kind can do more than the model shows.", effects});
+           "In a real cluster, this kind of fault can have effects that are not modelled.", effects});
   }
 
   void add_events(std::vector<Film::Event> of_partitions) {
@@ -385,7 +385,7 @@ class Cutter {
     if (film_.events.empty() || film_.events.front().at > Instant{})
       film_.events.insert(
           film_.events.begin(),
-          {Instant{}, "", is_down(Instant{}, Instant{1ns}) ? "Not every partition can be used." : "All partitions work.",
+          {Instant{}, "", is_down(Instant{}, Instant{1ns}) ? "Some partitions are unavailable." : "All partitions are available.",
            film_.replicas.size() > partitions_ ? "Each partition has a leader on one broker and followers on others." : "Each partition is on one broker."});
   }
 
@@ -397,8 +397,8 @@ class Cutter {
       Instant story_until{};  // The end of the outage that the captions have shown.
       for (const world::Outage& outage : outages_)
         if (outage.end <= until && outage.partition.index() - first_partition_ == shown_at(until)) story_until = std::max(story_until, outage.end);
-      say({until, until > story_until + 1s ? "all writable" : "", "All partitions can be used again.",
-           std::to_string(group.partitions.size()) + " partitions were down. The last one works again after " +
+      say({until, until > story_until + 1s ? "all writable" : "", "All partitions are available again.",
+           std::to_string(group.partitions.size()) + " partitions were down. The last one recovers after " +
                analysis::human_time(seconds(until - group.from), 2) + "."});
     }
   }

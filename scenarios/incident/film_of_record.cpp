@@ -56,7 +56,7 @@ class RecordedPartition {
     };
     for (const world::Outage& outage : outages_) {
       const bool moves = leader_at(outage.end) != leader_at(outage.start);
-      say(outage.end, "writable", fmt::format("Partition {} can be written again.", number_ + 1),
+      say(outage.end, "writable", fmt::format("Partition {} accepts writes again.", number_ + 1),
           fmt::format("Broker {} {}.", leader_at(outage.end).index() - first_broker_, moves ? "is the leader now" : "is still the leader"));
     }
     if (!cluster_.in_sync) return;

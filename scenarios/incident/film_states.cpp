@@ -161,14 +161,14 @@ class StateTeller {
   std::string why_down(std::size_t partition, Instant at) const {
     const auto is_short = [](const auto& entry) { return entry.second.up < entry.second.needed; };
     if (const auto found = std::ranges::find_if(quorums_, is_short); found != quorums_.end()) return counts(found->second) + '.';
-    if (weakest().is_lost) return "Enough replicas run, but too few of them can work together.";
+    if (weakest().is_lost) return "Enough replicas are running, but too few of them can work together.";
     const std::size_t number = world::first_partition_of(played_.world, played_.incident.cluster) + partition;
     const auto is_it = [&](const world::Outage& one) { return one.partition.index() == number && one.start <= at && at < one.end; };
     const world::Phase phase = std::ranges::find_if(played_.record.outages, is_it)->phase;
     if (phase == world::Phase::full_disk) return "A disk is full.";
     if (phase == world::Phase::access) return "Clients cannot reach the leader.";
-    if (film_.counts_in_sync) return "Writes wait until the leader and all other in-sync replicas answer.";
-    return phase == world::Phase::pause ? "The leader does not answer." : "Enough replicas are up, but no leader is ready yet.";
+    if (film_.counts_in_sync) return "Writes wait until the leader and all other in-sync replicas respond.";
+    return phase == world::Phase::pause ? "The leader is unresponsive." : "Enough replicas are up, but no leader is ready yet.";
   }
 
   const Played& played_;

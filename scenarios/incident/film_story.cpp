@@ -94,7 +94,7 @@ void FilmStory::teach(const FilmStep& step) {
   } else if (lessons_ == 2 && leader.commit >= lesson_) {
     lessons_ = group_->members > 1 ? 3 : 4;
     const int may_go = voters_ - majority();
-    say(step.event.at, "committed", "The commands are committed, and the clients get their answers.",
+    say(step.event.at, "committed", "The commands are committed, and the clients get their responses.",
         may_go == 0 ? "Every replica has them on its disk."
                     : "A majority has them, so they survive the loss of any " + (may_go == 1 ? std::string("single broker.") : std::to_string(may_go) + " brokers."));
   } else if (lessons_ == 3 && step.event.event == GroupEvent::proposal) {
@@ -117,8 +117,8 @@ void FilmStory::see_timeout(const FilmStep& step) {
     const int priority = group_->priorities[member], target = group_->top_priority - (number - 1);
     if (priority < target)
       say(step.event.at, "waits " + std::to_string(number),
-          Name(member) + (number == 1 ? " waits, because another broker has the first turn." : " still waits, because another broker has an earlier turn."),
-          unheard + " Brokers take turns to start an election, in the order of their priority. Its own turn comes with the " +
+          Name(member) + (number == 1 ? " waits, because another broker has a higher priority." : " is still waiting, because another broker has a higher priority."),
+          unheard + " Brokers take turns to start an election, in the order of their priority. This broker's turn comes at the " +
               ordinal(group_->top_priority - priority + 1) + " timeout.");
     return;
   }
@@ -127,12 +127,12 @@ void FilmStory::see_timeout(const FilmStep& step) {
   const bool is_first = std::none_of(said_.begin(), said_.end(), [](const std::string& topic) { return topic.starts_with("polls "); });
   const std::string noticed = lost_at_ == never || !is_first ? "" : "noticed after " + time_text(step.event.at - lost_at_);
   say(step.event.at, "polls " + name(member), Name(member) + " asks the others whether they would vote for it.",
-      unheard + " This pre-vote changes nothing yet, so a broker with a bad connection cannot unseat a working leader.", noticed);
+      unheard + " This pre-vote changes nothing yet, so a broker with a bad connection cannot disrupt a working leader.", noticed);
 }
 
 std::string FilmStory::why_not(const FilmStep& step, const raft::Message& message) const {
   const ReplicaView& voter = step.before[message.to];
-  if (voter.role == Role::leader) return "It leads the partition itself.";
+  if (voter.role == Role::leader) return "It is the leader of the partition itself.";
   if (message.term < voter.term || (message.pre && message.term == voter.term)) return "It has already reached " + text_of(voter.term) + ".";
   if (step.is_newer) return "Its own log is newer. " + Name(message.from) + " may lack commands that are committed.";
   if (!message.pre && voter.vote != raft::nobody && voter.vote != message.from && message.term == voter.term)
@@ -153,7 +153,7 @@ void FilmStory::see_vote(const FilmStep& step, const raft::Message& message) {
         newer + ' ' + Name(message.from) + " needs " + std::to_string(majority()) + " of " + std::to_string(voters_) + " votes, including its own.");
   else
     say(step.event.at, topic, Name(message.to) + " votes for " + name(message.from) + " in " + text_of(message.term) + ".",
-        newer + " It stores its vote before it answers, because each broker has one vote in each term.");
+        newer + " It stores its vote before it replies, because each broker may vote only once per term.");
 }
 
 void FilmStory::see_message(const FilmStep& step, const raft::Message& message) {
@@ -170,11 +170,11 @@ void FilmStory::see_message(const FilmStep& step, const raft::Message& message) 
       if (lost_at_ != never && after.last > before.last && message.entries_term == message.term)
         say(step.event.at, "first entry " + text_of(message.term),
             Name(to) + " gets the first entry of " + text_of(message.term) + " from " + name(message.from) + ".",
-            "A new leader writes an entry of its own first. When a majority has stored it, all earlier entries are committed too.");
+            "A new leader first appends an entry of its own. Once a majority has stored that entry, all earlier entries are committed too.");
       return;
     case MessageKind::timeout_now:
       return say(step.event.at, "hands over", Name(message.from) + " hands over the leadership of " + partition() + " to " + name(to) + ".",
-                 Name(to) + " has the whole log, so it can take over at once and nobody has to wait for a timeout.");
+                 Name(to) + " has the whole log, so it can take over immediately, without an election timeout.");
     default: return;
   }
 }
@@ -190,13 +190,15 @@ void FilmStory::see_roles(const FilmStep& step) {
               " votes for itself and needs " + std::to_string(majority()) + " of " + std::to_string(voters_) + " votes.");
     }
     if (after.role == Role::leader && before.role != Role::leader)
-      say(at, "elected " + text_of(after.term), Name(m) + " is elected: it leads " + partition() + " in " + text_of(after.term) + ".",
+      say(at, "elected " + text_of(after.term), Name(m) + " is elected leader of " + partition() + " in " + text_of(after.term) + ".",
           "It has the votes of a majority. It writes the first entry of " + text_of(after.term) + " to its log and sends it to the others.");
     const bool hears = after.term > before.term && step.event.message;
     if (after.role != Role::leader && before.role == Role::leader && m == step.event.member && (hears || step.timed_out)) {
       say(at, "steps down " + name(m), Name(m) + " steps down as leader of " + partition() + ".",
-          hears ? "It learns that there is " + text_of(after.term) + ". Commands that only it had are discarded. No client had an answer for them."
-                : "It has not heard from a majority of the replicas for " + time_text(profile_->check_quorum.window) + ", so it can commit nothing.");
+          hears ? "It learns that the cluster has moved on to " + text_of(after.term) +
+                      ". Commands that only this broker had stored are discarded. None of them had been acknowledged to a client."
+                : "It has not heard from a majority of the replicas for " + time_text(profile_->check_quorum.window) +
+                      ", so it cannot commit anything.");
     }
     if (after.committed_in_term && !before.committed_in_term && lost_at_ != never && step.writer == raft::nobody) {
       const Duration start = profile_->services_start;
@@ -222,8 +224,8 @@ void FilmStory::see_writer(const FilmStep& step) {
   const ReplicaView& leader = step.after[step.writer];
   const bool commits = leader.committed_in_term && !step.before[step.writer].committed_in_term;
   say(step.event.at, "writable", "Clients can use " + partition() + " again, after " + after + ".",
-      (commits ? "The first entry of " + text_of(leader.term) + " is committed: a majority has stored it. " : std::string()) + Name(step.writer) +
-          " is the leader now.",
+      (commits ? "The first entry of " + text_of(leader.term) + " is committed, because a majority has stored it. " : std::string()) +
+          Name(step.writer) + " is the leader now.",
       "writable again after " + after);
   lost_at_ = never;
 }

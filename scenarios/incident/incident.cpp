@@ -32,7 +32,7 @@ constexpr int rounds_of_one_task = 6;
 constexpr double most_per_s = 1e6;
 constexpr std::uint64_t most_commands = 100'000'000;
 constexpr std::size_t most_places = 8'000'000;
-constexpr const char* how_to_ask_less = "; ask for a smaller rate, fewer clients or a shorter time";
+constexpr const char* how_to_ask_less = ". Use a lower rate, fewer clients or a shorter incident";
 
 tl::expected<workload::Timeline, NotPlayed> simulated(const workload::Deployment& deployment, const workload::PipelineOptions& options,
                                                       const std::function<bool()>& interrupted) {
@@ -45,8 +45,8 @@ tl::expected<workload::Timeline, NotPlayed> simulated(const workload::Deployment
     const auto too_much_of = [&](std::uint64_t most, const char* what) {
       return tl::unexpected<NotPlayed>(NotPlayed{Cause::too_much, "at " + clock_text(at) + " there are more than " + analysis::grouped(most) + ' ' + what});
     };
-    if (pipeline.offered() > most_commands) return too_much_of(most_commands, "commands and retries, and each is simulated");
-    if (pipeline.places() > most_places) return too_much_of(most_places, "commands and batches of them in work at once");
+    if (pipeline.offered() > most_commands) return too_much_of(most_commands, "commands and retries to simulate");
+    if (pipeline.places() > most_places) return too_much_of(most_places, "commands and batches in flight");
   }
   return pipeline.timeline();
 }
@@ -109,24 +109,24 @@ IncidentFault described(const failure::ScriptedFault& fault, const world::Option
   using enum failure::Effect;
   switch (fault.is_of_full_disk ? no_space : failure::effect_of(fault, world.modes)) {
     case stop: !two&& out.hits_broker ? say("crashes", "", "down") : say("is lost", "are lost", "lost"); break;
-    case planned_stop: say("is stopped in good order", "are stopped in good order", "stopped"); break;
+    case planned_stop: say("shuts down gracefully", "shut down gracefully", "stopped"); break;
     case pause: say("is paused", "are paused", "paused"); break;
-    case cut_clients: say(out.hits_broker ? "refuses calls" : "lets no clients in", "let no clients in", "closed to clients"); break;
+    case cut_clients:
+      say(out.hits_broker ? "refuses requests" : "is unreachable for clients", "are unreachable for clients", "closed to clients");
+      break;
     case cut: say("is cut off", "are cut off from each other", "cut off"); break;
     case cut_out: say("cannot send", "", "unheard"); break;
-    case cut_one_way: say("receives but cannot send", "", "unheard"); break;
+    case cut_one_way: say("can receive but cannot send", "", "unheard"); break;
     case export_stop:
-    case full_disk: say("exports nothing", "export nothing", "not exporting"); break;
-    case slow: say("is slow to reach", "are slow to reach", "slow"); break;
+    case full_disk: say("stops exporting", "stop exporting", "not exporting"); break;
+    case slow: say("has high network latency", "have high network latency", "slow"); break;
     case lossy: say("loses packets", "lose packets", "lossy"); break;
     case stop_empty: say("stops and loses its data", "stop and lose their data", "down, data lost"); break;
-    case planned_empty:
-      say("is stopped in good order and loses its data", "are stopped in good order and lose their data", "stopped, data lost");
-      break;
+    case planned_empty: say("shuts down gracefully and loses its data", "shut down gracefully and lose their data", "stopped, data lost"); break;
     case replace: say("is lost with its disks", "are lost with their disks", "lost with disks"); break;
-    case corrupt: say("is lost and finds its log damaged", "are lost and find their logs damaged", "lost, log damaged"); break;
-    case slow_disk: say("writes slowly", "write slowly", "disk slow"); break;
-    case slow_cpu: say("is short of CPU", "are short of CPU", "CPU slow"); break;
+    case corrupt: say("goes down with a corrupt log", "go down with corrupt logs", "lost, log damaged"); break;
+    case slow_disk: say("has a slow disk", "have slow disks", "disk slow"); break;
+    case slow_cpu: say("is starved of CPU", "are starved of CPU", "CPU slow"); break;
     case no_space: say("has a full disk", "have full disks", "disk full"); break;
     case hung_disk: say("has a disk that hangs", "have disks that hang", "disk hangs"); break;
   }
@@ -143,7 +143,7 @@ IncidentFault described(const failure::ScriptedFault& fault, const world::Option
 std::vector<IncidentFault> faults_of(const Incident& incident, const world::Options& world, const std::string& cluster) {
   std::vector<IncidentFault> faults;
   for (const failure::ScriptedFault& fault : incident.script) faults.push_back(described(fault, world, cluster));
-  const std::string what = "the secondary storage of " + cluster + " takes nothing", label = "no export";
+  const std::string what = "the secondary storage of " + cluster + " stops accepting writes", label = "no export";
   for (const Incident::ExportStop& stop : incident.export_stops)
     faults.push_back({Instant{} + stop.at, Instant{} + stop.at + stop.duration, what, label, what, label});
   for (const Incident::ComponentStop& stop : incident.component_stops) {
@@ -206,7 +206,7 @@ std::vector<IncidentPhase> phases_of(const Played& played) {
     const bool has_outage = std::any_of(down.begin(), down.end(), [&](const auto& one) { return one.first < phase.to && one.second > phase.from; });
     phase.is_quiet = phase.name.empty() && !has_outage;
     if (phase.name.empty()) phase.name = played.faults.empty() && cuts.size() == 2 ? "all the time" : phases.empty() ? "before" : "after";
-    if (has_outage) phase.name += ", a partition cannot be written";
+    if (has_outage) phase.name += ", a partition accepts no writes";
     phases.push_back(std::move(phase));
   }
   return phases;
@@ -294,12 +294,12 @@ std::string too_much(const workload::Load& load, Duration length) {
     if (step.from >= Instant{} + length) break;
     if (step.per_s > most_per_s)
       return analysis::grouped(static_cast<std::uint64_t>(step.per_s)) +
-             " commands a second are more than can be simulated one by one: at most 1,000,000 a second";
+             " commands per second are too many to simulate individually. The limit is 1,000,000 per second";
     const Instant to = i + 1 < load.rates.size() ? std::min(load.rates[i + 1].from, Instant{} + length) : Instant{} + length;
     commands += step.per_s * seconds(to - step.from);
   }
   if (commands <= static_cast<double>(most_commands)) return {};
-  return analysis::grouped(static_cast<std::uint64_t>(commands)) + " commands are more than can be simulated one by one: at most " +
+  return analysis::grouped(static_cast<std::uint64_t>(commands)) + " commands are too many to simulate individually. The limit is " +
          analysis::grouped(most_commands) + how_to_ask_less;
 }
 

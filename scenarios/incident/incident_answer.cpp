@@ -35,15 +35,15 @@ void add_latency(const Played& played, const IncidentResult& result, analysis::S
   if (timeline.latency.count() == 0) return;
   const std::optional<Duration> usual = usual_latency(played);
   answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) +
-                                         (usual ? "; " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
+                                         (usual ? ", compared with " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
   if (!result.recovery_words.empty()) answer.lines.push_back({"Recovery", result.recovery_words});
 }
 
 std::string outage_words(const std::vector<OutageStatement>& outages) {
   std::string words;
   for (const OutageStatement& outage : outages)
-    words += (words.empty() ? "" : "; ") + outage.words + (outage.why.empty() ? "" : ", because " + outage.why);
-  return words.empty() ? "none of a second or more" : words;
+    words += (words.empty() ? "" : ". Also, ") + outage.words + (outage.why.empty() ? "" : ", because " + outage.why);
+  return words.empty() ? "none that lasts a second or more" : words;
 }
 
 // The longest outage of a partition, unless the line about the outage names it.
@@ -59,7 +59,7 @@ void add_lost_data(const Played& played, analysis::ShortAnswer& answer) {
   for (const world::Step& step : played.record.steps) {
     restores = restores || step.procedure == world::Step::Of::restore;
     if (step.cluster == played.incident.cluster && step.what == world::Step::What::restored)
-      answer.lines.push_back({"Data loss", "the last " + analysis::time_said(seconds(step.backup_age)) + ", because operators restore a backup"});
+      answer.lines.push_back({"Data loss", "the last " + analysis::time_said(seconds(step.backup_age)) + " of data, because operators restore a backup"});
   }
   if (restores) return;
   const std::uint64_t entries = lost_acknowledged(played);
@@ -82,16 +82,16 @@ std::string rejected_words(const Played& played, const Gap& gap) {
   const std::uint64_t without_quorum = played.timeline.total.without_quorum;
   add(count(Rejected::request_limit), "by back pressure (overload)");
   add(count(Rejected::write_limit), played.options.flow.writes.per_s > 0 ? "by back pressure (write limit)" : "by back pressure (slow exports)");
-  add(without_quorum, "for lack of a quorum");
+  add(without_quorum, "because there is no quorum");
   const bool has_lockouts = std::ranges::count(played.record.outages, world::Phase::access, &world::Outage::phase) > 0 || !played.record.lockouts.empty();
-  add(count(Rejected::no_leader) - without_quorum, has_lockouts ? "for lack of a leader or while clients are locked out" : "for lack of a leader");
+  add(count(Rejected::no_leader) - without_quorum, has_lockouts ? "because there is no leader or clients are locked out" : "because there is no leader");
   add(count(Rejected::disk_full), "because a disk is full");
   std::uint64_t in_gap = 0;
   for (const workload::Interval& interval : played.timeline.intervals)
     if (interval.from >= gap.from && interval.to <= gap.to) in_gap += interval.counts.rejected_in_all();
   if (in_gap == 0 || gap.length() < 1s) return analysis::listed(parts);
   const bool is_all = in_gap == played.timeline.total.rejected_in_all();
-  return analysis::listed(parts) + "; " + (is_all ? "all" : analysis::grouped(in_gap)) + " of them during the outage";
+  return analysis::listed(parts) + ", " + (is_all ? "all" : analysis::grouped(in_gap)) + " of them during the outage";
 }
 
 void add_retries(const Played& played, analysis::ShortAnswer& answer) {
@@ -99,8 +99,9 @@ void add_retries(const Played& played, analysis::ShortAnswer& answer) {
   const workload::Counts& all = played.timeline.total;
   if (all.client_retries == 0) return answer.lines.push_back({"Retries", "none"});
   const Amplification times = amplification_of(played.timeline);
-  answer.lines.push_back({"Retries", analysis::grouped(all.client_retries) + ", of which " + analysis::grouped(all.completed_by_retry) + " succeed; clients send " +
-                                         analysis::fixed(times.overall, 2) + " times the load, " + analysis::fixed(times.peak, 1) + " times at the peak"});
+  answer.lines.push_back({"Retries", analysis::grouped(all.client_retries) + ", of which " + analysis::grouped(all.completed_by_retry) +
+                                         " succeed. Clients send " + analysis::fixed(times.overall, 2) + " times the normal load on average, and " +
+                                         analysis::fixed(times.peak, 1) + " times at the peak"});
 }
 
 void add_exports(const Played& played, analysis::ShortAnswer& answer) {
@@ -108,10 +109,12 @@ void add_exports(const Played& played, analysis::ShortAnswer& answer) {
   if (!lag) return;
   const std::string what = lag->stopped > 0ns ? "stop for " + analysis::time_said(seconds(lag->stopped)) : "fall behind the load";
   const std::string drains =
-      lag->caught_up ? ", which drain in " + analysis::time_said(seconds(*lag->caught_up - lag->most_at))
-                     : ", and " + analysis::grouped(static_cast<std::uint64_t>(played.timeline.intervals.back().export_backlog)) + " at the end";
-  answer.lines.push_back(
-      {"Exports", lag->most_records == 0 ? what : what + "; up to " + analysis::grouped(static_cast<std::uint64_t>(lag->most_records)) + " records wait" + drains});
+      lag->caught_up
+          ? " and drains in " + analysis::time_said(seconds(*lag->caught_up - lag->most_at))
+          : " and is still " + analysis::grouped(static_cast<std::uint64_t>(played.timeline.intervals.back().export_backlog)) + " at the end";
+  answer.lines.push_back({"Exports", lag->most_records == 0 ? what
+                                                            : what + ". The backlog peaks at " +
+                                                                  analysis::grouped(static_cast<std::uint64_t>(lag->most_records)) + " records" + drains});
 }
 
 // "Unavailable  Operate and login for 2 min; completing jobs for 4 s"
@@ -122,11 +125,11 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
     const std::string length = analysis::time_said(seconds(all[i].length));
     std::vector<std::string> names;
     for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i) names.push_back(analysis::function_called(all[i].name));
-    words += (words.empty() ? "" : "; ") + analysis::listed(names) + " for " + length;
+    words += (words.empty() ? "" : ", ") + analysis::listed(names) + " for " + length;
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;
   if (!words.empty() || (!played.incident.component_stops.empty() && all_complete))
-    answer.lines.push_back({"Unavailable", words.empty() ? "nothing that the model covers" : words});
+    answer.lines.push_back({"Unavailable", words.empty() ? "none of the modelled functions" : words});
 }
 
 void add_lost_writer(const Played& played, analysis::ShortAnswer& answer) {
@@ -147,12 +150,13 @@ void add_closed_clients(const Played& played, const Cluster& cluster, analysis::
   const auto has = [&](clients::Cause cause) {
     return played.clients && std::ranges::count(played.clients->obstacles(), cause, &world::Obstacle::cause) > 0;
   };
-  if (has(clients::Cause::back_off)) answer.lines.push_back({"Clients", "they back off during the outage, so some return later than the servers"});
+  if (has(clients::Cause::back_off))
+    answer.lines.push_back({"Clients", "some recover later than the servers, because they back off during the outage"});
   if (!has(clients::Cause::gave_up)) return;
   const ClientChoice& choice = product_of(cluster).client;
   const std::string restart = analysis::exact_time_said(seconds(played.options.load.library.redial.restart));
-  answer.lines.push_back({"Clients", "gave up, and are restarted " + restart + " after the servers return" +
-                                         (choice.restart_after ? "" : " (assumed)") + "; " + analysis::plain(remedy_for_giving_up(choice))});
+  answer.lines.push_back({"Clients", "give up, and are restarted " + restart + " after the servers return" + (choice.restart_after ? "" : " (assumed)") +
+                                         ". To prevent this, " + analysis::plain(remedy_for_giving_up(choice))});
 }
 
 }  // namespace
@@ -168,7 +172,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   for (std::size_t f = 0; f < std::min(most_named, played.faults.size()); ++f)
     answer.sentences.push_back(analysis::plain(fault_line(played.faults[f])));
   if (played.faults.size() > most_named)
-    answer.sentences.push_back("And " + analysis::counted(played.faults.size() - most_named, "faults") + " more.");
+    answer.sentences.push_back("The script has " + analysis::counted(played.faults.size() - most_named, "more faults") + ".");
   for (const analysis::Alarm& alarm : obstacles_of(scenario, played.world, played.incident.cluster)) answer.alarms.push_back(alarm.text);
   if (const auto alarm = unpinned_alarm(scenario, played.world, played.incident.cluster)) answer.alarms.push_back(alarm->text);
   if (played.delayed > 0)
@@ -176,20 +180,20 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   for (const std::string& line : member_step_lines(played)) answer.sentences.push_back(line);
   for (const std::string& line : procedure_lines(played)) answer.sentences.push_back(line);
   if (all.offered == 0) {
-    answer.sentences.emplace_back("Nobody sends a command.");
+    answer.sentences.emplace_back("No client sends a command.");
     return answer;
   }
   answer.lines.push_back({"Completed", completed_words(played, scenario.clusters[played.incident.cluster])});
   const Gap gap = longest_gap(played.timeline);
   if (all.rejected_in_all() > 0) answer.lines.push_back({"Rejected", rejected_words(played, gap)});
   std::vector<std::string> errors;
-  if (all.timed_out > 0) errors.push_back(analysis::number_of(all.timed_out, "times out", "time out"));
-  if (all.failed > 0) errors.push_back(analysis::number_of(all.failed, "fails", "fail"));
+  if (all.timed_out > 0) errors.push_back(analysis::number_of(all.timed_out, "timeout", "timeouts"));
+  if (all.failed > 0) errors.push_back(analysis::number_of(all.failed, "failure", "failures"));
   if (!errors.empty()) answer.lines.push_back({"Errors", analysis::listed(errors)});
   add_retries(played, answer);
   const std::vector<OutageStatement> outages = outage_statements(played, scenario.clusters[played.incident.cluster]);
   if (all.completed == 0)
-    answer.alarms.emplace_back("Nothing is completed.");
+    answer.alarms.emplace_back("No command completes.");
   else
     answer.lines.push_back({"Outage", outage_words(outages)});
   const IncidentResult result = incident_result(played, scenario.clusters[played.incident.cluster]);
@@ -199,10 +203,10 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.lines.push_back({has_one ? "Other causes" : "Cause", std::move(causes)});
   }
   if (std::ranges::any_of(played.deployment.partitions, [](const workload::Partition& one) { return std::abs(one.weight - 1) > 0.01; }))
-    answer.lines.push_back({"Topics", "all partitions get the same load here, whatever the throughput of their topic is"});
+    answer.lines.push_back({"Topics", "this simulation gives all partitions the same load, regardless of their topic's throughput"});
   for (analysis::AnswerLine& line : sickness_lines(played, scenario.clusters[played.incident.cluster])) answer.lines.push_back(std::move(line));
   if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
-  if (auto start = longest_start_words(played)) answer.lines.push_back({"Start", std::move(*start)});
+  if (auto start = longest_start_words(played)) answer.lines.push_back({"Startup", std::move(*start)});
   add_lost_data(played, answer);
   add_latency(played, result, answer);
   add_lost_writer(played, answer);

@@ -125,16 +125,18 @@ std::vector<std::string> unmodelled_effects(const Played& played, const Cluster&
     return failure::effect_of(fault, played.world.modes) == failure::Effect::cut_clients && std::ranges::any_of(played.world.brokers, is_named);
   };
   if (std::ranges::any_of(played.incident.script, closes_broker))
-    all.emplace_back("the server is assumed to refuse calls; if it drops them silently, its own clients also wait for their keep-alive");
+    all.emplace_back(
+        "the model assumes that the server refuses requests. If it drops them silently, its clients also wait for their keep-alive timeout");
   if (cluster.load.kind != Load::Kind::process_instances) return all;
   // camunda/camunda#55366.
   if (loses_storage_node)
-    all.emplace_back("every index of the secondary storage is assumed to have a replica; without one, imports such as Optimize's stall");
+    all.emplace_back("the model assumes that every index in the secondary storage has a replica. Without one, importers such as Optimize stall");
   // Camunda's chaos days of 2022-02-15.
-  if (loses_entrances) all.emplace_back("job workers back off without a gateway, so the full rate may return only minutes later");
+  if (loses_entrances) all.emplace_back("job workers back off while no gateway is reachable, so full throughput may return only minutes later");
   // Camunda's chaos days of 2022-08-02 and 2022-08-31.
   if (cuts_brokers && played.deployment.partitions.size() > 1)
-    all.emplace_back("messages and deployments travel between the leaders of partitions, and wait while these are cut off from each other");
+    all.emplace_back(
+        "partition leaders forward messages and deployments to each other. These are delayed while the leaders are cut off from each other");
   return all;
 }
 

@@ -51,7 +51,7 @@ analysis::Sheet change_sheet(const Played& played, const std::string& method) {
 analysis::Sheet capability_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "capabilities",
                         .title = "What users could not do",
-                        .method = method + "; a capability counts as lost while any partition lacks it",
+                        .method = method + "; a capability counts as lost if it is unavailable on any partition",
                         .columns = {{"capability", "capability", ""}, {"from", "first lost at", "s"}, {"length", "in total", "s"}},
                         .rows = {},
                         .notes = {}};

@@ -27,14 +27,14 @@ const char* refusal_words(world::StepOutcome::Refusal refusal) {
   switch (refusal) {
     case none: break;
     case no_quorum: return "there is no leader with a quorum";
-    case no_member: return "it is no member";
-    case is_member: return "it is a member already";
-    case no_learner: return "it is no learner";
-    case is_down: return "it does not run, or is cut off";
+    case no_member: return "it is not a member";
+    case is_member: return "it is already a member";
+    case no_learner: return "it is not a learner";
+    case is_down: return "it is down or unreachable";
     case is_behind: return "it has not caught up";
-    case voter_away: return "a voter is away";
-    case too_many_learners: return "the product allows no further learner";
-    case too_few_voters: return "the other voters would be no quorum";
+    case voter_away: return "a voter is unavailable";
+    case too_many_learners: return "the product does not allow another learner";
+    case too_few_voters: return "the remaining voters would not form a quorum";
   }
   return "";
 }
@@ -65,7 +65,7 @@ std::string numbers_text(const std::set<std::uint16_t>& brokers) { return fmt::f
 std::vector<std::string> vote_events(const std::vector<MembersFrom>& history) {
   std::vector<std::string> events;
   for (std::size_t i = 1; i < history.size(); ++i)
-    for (const auto& [from, to, verb] : {std::tuple(i, i - 1, "gets a"), std::tuple(i - 1, i, "loses its")})
+    for (const auto& [from, to, verb] : {std::tuple(i, i - 1, "gains a"), std::tuple(i - 1, i, "loses its")})
       for (const std::uint16_t broker : history[from].voters)
         if (!history[to].voters.contains(broker)) events.push_back(fmt::format("broker {} {} vote at {}", broker, verb, clock_text(history[i].at)));
   return events;
@@ -88,7 +88,7 @@ std::optional<std::string> in_sync_words(const Played& played) {
   }
   if (left == 0) return std::nullopt;
   return fmt::format(
-      "{} the in-sync sets from {} on; {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
+      "{} the in-sync sets, starting at {}, and {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
       back == left ? "all are back at " + clock_text(last) : fmt::format("{} still out at the end", analysis::number_of(left - back, "is", "are")));
 }
 
@@ -107,11 +107,11 @@ std::optional<std::string> rejoining_line(const Played& played) {
   for (const auto& [step, refusal] : outcomes_of(played))
     if (step->what == world::MemberStep::What::remove) removed.erase(static_cast<std::uint16_t>(step->broker.index() - first));
   if (removed.empty()) return std::nullopt;
-  const std::string rule = fmt::format("The cluster removes broker{} {}. A removed broker with its old data stays out until ",
+  const std::string rule = fmt::format("The cluster removes broker{} {}. A removed broker that still has its old data cannot rejoin until ",
                                        removed.size() > 1 ? "s" : "", fmt::join(removed, ", "));
   if (!steps->takes) return rule + "the script adds it (operations.memberReplacement).";
-  return rule + fmt::format("{} the data and {} it: {} after it is back{} (assumed).",
-                            steps->is_by_people ? "people delete" : "an operator program deletes", steps->is_by_people ? "join" : "joins",
+  return rule + fmt::format("{} the data and {} it again. This is assumed to happen {} after the broker is back{}.",
+                            steps->is_by_people ? "operators delete" : "an automated operator deletes", steps->is_by_people ? "add" : "adds",
                             analysis::time_said(steps->takes->sample_mean_s()), steps->shift.always() ? "" : ", within working hours");
 }
 
@@ -205,29 +205,30 @@ std::optional<std::string> emptied_partitions_words(const Played& played) {
   }
   if (emptied.empty()) return std::nullopt;
   const std::string lost = analysis::number_of(emptied.size(), "partition loses", "partitions lose") + " every replica";
-  if (from == world::RestoreFrom::nothing) return lost + ", and all data";
-  return lost + (from == world::RestoreFrom::backup ? "; people write the backup back" : "; people write the standby's copy back");
+  if (from == world::RestoreFrom::nothing) return lost + " and all data";
+  return lost + (from == world::RestoreFrom::backup ? ", so operators restore the backup" : ", so operators restore the standby's copy");
 }
 
 ReplicaWords replica_words(const Played& played) {
   if (played.world.clusters[played.incident.cluster].in_sync)
-    return {"In sync",
-            "acknowledged batch",
-            "acknowledged batches",
-            "",
-            "The replicas there fetch what they missed, and then rejoin the in-sync sets.",
-            {" takes no writes until enough replicas and controllers are back.", " take no writes until enough replicas and controllers are back."},
-            {" takes no writes until the in-sync set has changed. Producers wait and retry.",
-             " take no writes until the in-sync set has changed. Producers wait and retry."}};
+    return {
+        "In sync",
+        "acknowledged batch",
+        "acknowledged batches",
+        "",
+        "The replicas there fetch what they missed, and then rejoin the in-sync sets.",
+        {" accepts no writes until enough replicas and controllers are back.", " accept no writes until enough replicas and controllers are back."},
+        {" accepts no writes until the in-sync set has changed. Producers wait and retry.",
+         " accept no writes until the in-sync set has changed. Producers wait and retry."}};
   return {"Members",
           "acknowledged record",
           "acknowledged records",
           "; elections are simulated message by message",
           "The replicas there fetch the commands that they missed. The leaders stay where they are.",
-          {" loses the quorum and cannot be used until a majority of the replicas is back.",
-           " lose the quorum and cannot be used until a majority of the replicas is back."},
-          {" loses its leader. The other replicas have not noticed yet, and commands get no answer until one of them takes over.",
-           " lose their leaders. The other replicas have not noticed yet, and commands get no answer until one of them takes over."}};
+          {" loses the quorum and is unavailable until a majority of the replicas is back.",
+           " lose the quorum and are unavailable until a majority of the replicas is back."},
+          {" loses its leader. The other replicas have not noticed yet, and commands get no response until one of them takes over.",
+           " lose their leaders. The other replicas have not noticed yet, and commands get no response until one of them takes over."}};
 }
 
 std::optional<std::string> member_words(const Played& played) {
@@ -242,7 +243,7 @@ std::optional<std::string> member_words(const Played& played) {
     if (events.empty()) return std::nullopt;
     if (events.size() > most_changes_told)
       events = {fmt::format("{} changes from {} to {}", events.size(), clock_text(all[1].at), clock_text(all.back().at))};
-    return fmt::format("{}; voters at the end: {}", fmt::join(events, ", "), fmt::join(all.back().voters, ", "));
+    return fmt::format("{}. Voters at the end: {}", fmt::join(events, ", "), fmt::join(all.back().voters, ", "));
   }
   std::vector<Instant> joined;
   for (std::size_t i = 1; i < all.size(); ++i)
@@ -275,9 +276,9 @@ std::optional<std::string> empty_start_words(const Played& played) {
   if (cluster.in_sync && partitions.empty()) return std::nullopt;
   const bool has_learners = !cluster.members.learners.empty();
   return (partitions.size() == played.deployment.partitions.size()
-              ? "all data: the cluster starts empty"
+              ? "all data, because the cluster restarts empty"
               : "all data of " + analysis::number_of(partitions.size(), "partition, which starts", "partitions, which start") + " empty") +
-         (has_learners ? "; the copies of learners are not counted" : "");
+         (has_learners ? " (copies on learners are not counted)" : "");
 }
 
 std::vector<std::string> member_step_lines(const Played& played) {
@@ -295,12 +296,12 @@ std::vector<std::string> member_step_lines(const Played& played) {
                                                                        : "add",
                                          step->broker.index() - first, step->what == What::add_learner ? " as a learner" : "");
     lines.push_back(refusal == world::StepOutcome::Refusal::none
-                        ? fmt::format("At {} people {}.", clock_text(Instant{step->at}), what)
-                        : fmt::format("At {} people cannot {}: {}.", clock_text(Instant{step->at}), what, refusal_words(refusal)));
+                        ? fmt::format("At {} operators {}.", clock_text(Instant{step->at}), what)
+                        : fmt::format("At {} operators cannot {}, because {}.", clock_text(Instant{step->at}), what, refusal_words(refusal)));
   }
   if (all == 0 && !played.world.clusters[played.incident.cluster].members.replaces_empty && loses_disks(played.world))
-    lines.emplace_back("Nobody replaces a broker that has lost its disks (operations.memberReplacement), so it stays out.");
-  if (all > lines.size()) lines.push_back(fmt::format("People take {} in all; see --section member_steps.", analysis::counted(all, "steps")));
+    lines.emplace_back("A broker that has lost its disks is not replaced (operations.memberReplacement), so it never rejoins the cluster.");
+  if (all > lines.size()) lines.push_back(fmt::format("Operators perform {} in total. See --section member_steps.", analysis::counted(all, "steps")));
   if (std::optional<std::string> line = rejoining_line(played)) lines.push_back(std::move(*line));
   return lines;
 }
@@ -308,7 +309,7 @@ std::vector<std::string> member_step_lines(const Played& played) {
 analysis::Sheet members_sheet(const Played& played, const std::string& method) {
   const bool is_raft = !played.world.clusters[played.incident.cluster].in_sync;
   analysis::Sheet sheet{.key = "members",
-                        .title = is_raft ? "Who votes" : "In-sync replicas",
+                        .title = is_raft ? "Voting members" : "In-sync replicas",
                         .method = method,
                         .columns = {{"at", "from", "s"},
                                     {"partition", "partition", "1"},
@@ -329,9 +330,9 @@ analysis::Sheet members_sheet(const Played& played, const std::string& method) {
 
 analysis::Sheet member_steps_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "member_steps",
-                        .title = "Changes of members that people ask for",
+                        .title = "Membership changes that operators request",
                         .method = method,
-                        .columns = {{"at", "at", "s"}, {"do", "step", ""}, {"broker", "broker", "1"}, {"refused", "refused, because", ""}},
+                        .columns = {{"at", "at", "s"}, {"do", "step", ""}, {"broker", "broker", "1"}, {"refused", "reason for refusal", ""}},
                         .rows = {},
                         .shown = 20,
                         .notes = {}};

@@ -105,7 +105,8 @@ bool separates(const std::vector<workload::Interval>& intervals, const Period& p
 // " for 3 min, from 1:00 on"
 std::string when_words(const Period& period, const Played& played, const char* bound = "") {
   const bool is_open = period.to >= Instant{} + played.incident.length;
-  return std::string(" for ") + bound + analysis::time_said(seconds(period.length())) + ", from " + clock_text(period.from) + (is_open ? " to the end" : " on");
+  return std::string(" for ") + bound + analysis::time_said(seconds(period.length())) + ", starting at " + clock_text(period.from) +
+         (is_open ? " and lasting to the end" : "");
 }
 
 std::string topics_words(const std::vector<std::size_t>& partitions, const std::vector<std::string>& topics) {
@@ -139,8 +140,8 @@ std::string stalled_words(const Played& played, const Period& period, const anal
   for (std::size_t p = 0; p < completed.size(); ++p)
     if (completed[p] == 0) stalled.push_back(p);
   if (stalled.empty() || std::accumulate(completed.begin(), completed.end(), std::uint64_t{0}) < enough_to_tell * completed.size()) return {};
-  return ": " + analysis::grouped(stalled.size()) + " of " + words.partitions(completed.size()) + (stalled.size() == 1 ? " answers" : " answer") +
-         " nothing" + numbers_words(stalled, played);
+  return ", and " + analysis::grouped(stalled.size()) + " of " + words.partitions(completed.size()) + (stalled.size() == 1 ? " is" : " are") +
+         " unresponsive" + numbers_words(stalled, played);
 }
 
 // The client library retries until a deadline, so its caller sees only the last attempt.
@@ -238,7 +239,7 @@ std::vector<OutageStatement> outage_statements(const Played& played, const Clust
     return period.length() >= 1s && (all.empty() || period.length() > all.front().length() + std::max<Duration>(2s, all.front().length() / 10));
   };
   if (const Gap gap = longest_gap(played.timeline); gap.length() >= 1s)
-    all.push_back({{gap.from, gap.to}, About::cluster, analysis::time_said(seconds(gap.length())) + " without any answer, from " + clock_text(gap.from) + " on"});
+    all.push_back({{gap.from, gap.to}, About::cluster, analysis::time_said(seconds(gap.length())) + " without any response, starting at " + clock_text(gap.from)});
   if (const auto stopped = stopped_partitions(played); stopped && adds_news(*stopped)) {
     const std::size_t partitions = played.deployment.partitions.size();
     const std::string when = when_words(*stopped, played, stopped->are_alike ? "" : "up to ") + numbers_words(stopped->partitions, played);
@@ -282,8 +283,8 @@ std::string other_causes(const Played& played, const std::vector<OutageStatement
 
 analysis::Sheet outage_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "outages",
-                        .title = "When a partition took no writes",
-                        .method = method + "; the longest first",
+                        .title = "When a partition accepted no writes",
+                        .method = method + "; longest first",
                         .columns = {{"partition", "partition", "1"}, {"from", "from", "s"}, {"length", "length", "s"}, {"cause", "cause", ""}},
                         .rows = {},
                         .notes = {}};
@@ -311,8 +312,8 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
   analysis::Sheet sheet{
       .key = "requests",
       .title = "Requests, as 'nines run' counts them",
-      .method = method + "; at the first attempt; the job completions that stopped partitions miss are calculated",
-      .columns = {{"succeeded", "succeed", "1"}, {"seconds", "until served as before", "s"}, {"share", "fail meanwhile", "1"}, {"cause", "cause", ""}},
+      .method = method + "; first attempts only; job completions missed by stopped partitions are calculated",
+      .columns = {{"succeeded", "succeed", "1"}, {"seconds", "time to recover", "s"}, {"share", "fail meanwhile", "1"}, {"cause", "cause", ""}},
       .rows = {},
       .notes = {}};
   if (ended <= 0) return sheet;
@@ -329,7 +330,7 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
 analysis::Sheet failure_sheet(const Played& played, const std::string& method) {
   analysis::Sheet sheet{.key = "failures",
                         .title = "When commands failed",
-                        .method = method + "; rejections, errors and timeouts; each counts when its command was sent",
+                        .method = method + "; rejections, errors and timeouts, counted at the time the command was sent",
                         .columns = {{"from", "from", "s"},
                                     {"length", "length", "s"},
                                     {"failed", "commands", "1"},

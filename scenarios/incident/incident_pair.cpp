@@ -25,16 +25,16 @@ std::string in_own_words(const std::string& text, const PairedDesign& design) { 
 // What the reader must know to compare the two.
 std::vector<std::string> pair_notes(const DesignPair& pair) {
   const bool has_same_places = std::ranges::equal(pair[0].played.faults, pair[1].played.faults, {}, &IncidentFault::what, &IncidentFault::what);
-  const char* place = pair[0].hits_leader ? "The fault hits each design where its first leader is."
-                      : has_same_places   ? "The fault hits the same place in both designs."
-                                          : "The fault hits the first place of its kind in each design.";
-  std::vector<std::string> notes{std::string(place) + " Another place may be worse."};
+  const char* place = pair[0].hits_leader ? "In each design, the fault hits the location of the first leader."
+                      : has_same_places   ? "The fault hits the same location in both designs."
+                                          : "In each design, the fault hits the first location of that kind.";
+  std::vector<std::string> notes{std::string(place) + " A fault elsewhere may be worse."};
   const auto sent = [&](std::size_t side) { return static_cast<double>(pair[side].played.timeline.total.offered); };
   const auto kind = [&](std::size_t side) { return std::string(command_words(cluster_played(pair[side]))); };
   if (pair[0].played.incident.load.kind != workload::Load::Kind::closed &&
       (kind(0) != kind(1) || std::max(sent(0), sent(1)) > 1.1 * std::min(sent(0), sent(1)) + 30))
-    notes.emplace_back("The loads differ, so compare the completed shares, not the numbers of failed requests.");
-  notes.emplace_back("Each side is one random history, so small differences may be chance.");
+    notes.emplace_back("The loads differ, so compare the completion rates rather than the numbers of failed requests.");
+  notes.emplace_back("Each design is simulated once, so small differences may be due to chance.");
   return notes;
 }
 
@@ -47,7 +47,7 @@ std::string first_faults(const Played& played) {
   constexpr std::size_t most = 2;
   std::string words;
   for (std::size_t f = 0; f < std::min(most, played.faults.size()); ++f) words += (f > 0 ? " " : "") + analysis::plain(fault_line(played.faults[f]));
-  if (played.faults.size() > most) words += " And " + analysis::counted(played.faults.size() - most, "more faults") + '.';
+  if (played.faults.size() > most) words += " The script has " + analysis::counted(played.faults.size() - most, "more faults") + '.';
   return words.empty() ? "none" : words;
 }
 
@@ -72,7 +72,7 @@ analysis::Sheet pair_sheet(const DesignPair& pair, const std::array<IncidentResu
   constexpr std::array outcomes{"recovers", "slowly", "stays_down", "unknown"};
   analysis::Sheet sheet{.key = "designs",
                         .title = "",
-                        .method = "one simulated history of each design",
+                        .method = "one simulation run per design",
                         .columns = {{"design", "", ""},
                                     {"fault", "", ""},
                                     {"outcome", "", ""},

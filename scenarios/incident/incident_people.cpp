@@ -23,10 +23,10 @@ std::string text_of(const failure::ControllerStep& step, const world::Options& w
            (step.what == update_begins ? " begins" : " is complete");
   const std::string node = "node " + world.topology.nodes[step.element.a].name;
   switch (step.what) {
-    case pods_evicted: return "the platform gives up " + node + " and evicts its pods";
-    case spare_taken: return "a spare node takes the place of " + node;
-    case no_machine: return "the zone of " + node + " supplies no machine, so its pods stay pending";
-    case machine_runs: return "a new machine runs in place of " + node;
+    case pods_evicted: return "the platform gives up on " + node + " and evicts its pods";
+    case spare_taken: return "a spare node replaces " + node;
+    case no_machine: return "the zone of " + node + " has no machine available, so the node's pods stay pending";
+    case machine_runs: return "a new machine replaces " + node;
     case volume_detached: return "the volumes are detached from " + node + " by force";
     default: return node + " is replaced, and its brokers start";
   }
@@ -59,7 +59,7 @@ std::vector<std::string> summaries_of(const Played& played, const IsWanted& is_w
 // The short answer has lines of its own for these.
 bool has_own_lines(world::Step::Of procedure) { return procedure == world::Step::Of::failover || procedure == world::Step::Of::restore; }
 
-std::string end_said(std::optional<Instant> end) { return end ? "at " + clock_text(*end) : "only after the incident"; }
+std::string end_said(std::optional<Instant> end) { return end ? "at " + clock_text(*end) : "only after the incident ends"; }
 
 // Empty if the update waits for nothing but its pause.
 std::string update_wait_said(const Played& played, std::size_t cluster) {
@@ -79,7 +79,7 @@ std::string update_end_said(const Played& played, std::size_t cluster, std::opti
   if (!end && played.world.clusters[cluster].start.readiness.when == failure::Readiness::When::joined)
     for (const PlayedStart& start : played_starts(played, 1s))
       if (!start.obstacle.empty()) return ". It cannot finish, because " + start.where + " never becomes ready.";
-  return "; it is complete " + end_said(end) + '.' + update_wait_said(played, cluster);
+  return " and completes " + end_said(end) + '.' + update_wait_said(played, cluster);
 }
 
 // One sentence for each update and each replacement.
@@ -88,7 +88,7 @@ void add_platform_lines(const Played& played, std::vector<std::string>& lines) {
   const std::vector<failure::ControllerStep>& steps = played.platform_steps;
   const Instant end = Instant{} + played.incident.length;
   if (played.is_killed_at_start)
-    lines.emplace_back("The probe kills each broker before it has started, so no stopped broker returns. Raise cluster.start.probe.");
+    lines.emplace_back("The probe kills each broker before it finishes starting, so stopped brokers never come back. Raise cluster.start.probe.");
   for (auto first = steps.begin(); first != steps.end(); ++first) {
     if ((first->what != update_begins && first->what != pods_evicted) || first->at >= end) continue;
     const bool is_update = first->what == update_begins;
@@ -97,8 +97,8 @@ void add_platform_lines(const Played& played, std::vector<std::string>& lines) {
     });
     const std::optional<Instant> until = last != steps.end() && last->at < end ? std::optional(last->at) : std::nullopt;
     lines.push_back(is_update ? "A rolling update begins at " + clock_text(first->at) + update_end_said(played, first->element.a, until)
-                              : "The platform gives up node " + played.world.topology.nodes[first->element.a].name + " at " + clock_text(first->at) +
-                                    "; its brokers start on another node " + end_said(until) + '.');
+                              : "The platform gives up on node " + played.world.topology.nodes[first->element.a].name + " at " +
+                                    clock_text(first->at) + ". Its brokers start on another node " + end_said(until) + '.');
   }
 }
 
@@ -126,13 +126,14 @@ std::vector<std::string> people_lines(const Played& played) {
 std::optional<analysis::Sheet> steps_sheet(const Played& played) {
   const std::vector<Step> steps = steps_of(played);
   if (steps.empty()) return std::nullopt;
-  analysis::Sheet sheet{.key = "people",
-                        .title = played.platform_steps.empty() ? "What people do" : "What people and the platform do",
-                        .method = "one simulated history, seed " + std::to_string(played.seed) + "; steps take what their laws in operations say",
-                        .columns = {{"at", "at", "s"}, {"step", "step", ""}},
-                        .rows = {},
-                        .shown = 20,
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "people",
+      .title = played.platform_steps.empty() ? "What operators do" : "What operators and the platform do",
+      .method = "one simulation run, seed " + std::to_string(played.seed) + "; the duration of each step follows its distribution under 'operations'",
+      .columns = {{"at", "at", "s"}, {"step", "step", ""}},
+      .rows = {},
+      .shown = 20,
+      .notes = {}};
   for (const Step& step : steps) sheet.rows.push_back({{clock_text(step.at), seconds(step.at - Instant{})}, {step.what, {}}});
   return sheet;
 }

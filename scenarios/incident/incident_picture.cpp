@@ -141,12 +141,12 @@ std::vector<std::string> picture_of(const Played& played) {
       return static_cast<double>(high);
     };
   };
-  lines.push_back(bars("in work", columns, most(&workload::Interval::in_flight), count));
+  lines.push_back(bars("in flight", columns, most(&workload::Interval::in_flight), count));
   if (played.deployment.service.exported > 0)
     lines.push_back(bars("not exported", columns, most(&workload::Interval::export_backlog), [&](double v) { return count(v) + " records"; }));
   for (const std::size_t p : shown_partitions(played)) lines.push_back(leaders(p, columns));
   const std::size_t left = played.deployment.partitions.size() - std::min(played.deployment.partitions.size(), most_partitions);
-  if (left > 0) lines.push_back(label("") + "and " + std::to_string(left) + " partitions more, in --format json");
+  if (left > 0) lines.push_back(label("") + "and " + std::to_string(left) + " more partitions (see --format json)");
   lines.push_back(axis(columns));
   return lines;
 }

@@ -40,7 +40,7 @@ analysis::Cell percent_cell(double share) { return {fixed(100 * share, 1) + " %"
 analysis::Cell time_cell(Duration time) { return {human_time(seconds(time), 3), seconds(time)}; }
 analysis::Cell latency_cell(std::uint64_t count, Duration time) { return count > 0 ? time_cell(time) : analysis::Cell{"-", {}}; }
 
-std::string method_of(const Played& played) { return "one simulated history, seed " + std::to_string(played.seed); }
+std::string method_of(const Played& played) { return "one simulation run, seed " + std::to_string(played.seed); }
 
 std::string share_text(std::uint64_t part, std::uint64_t whole) {
   if (whole == 0) return "";
@@ -57,36 +57,37 @@ std::string commands_line(const Played& played, const std::string& commands) {
   for (std::size_t r = 0; r < workload::rejections; ++r)
     if (all.rejected[r] > 0) reasons += (reasons.empty() ? "" : ", ") + grouped(all.rejected[r]) + ' ' + name(static_cast<Rejected>(r));
   out += grouped(all.rejected_in_all()) + " rejected" + (reasons.empty() ? "" : " (" + reasons + ")") + ", " + grouped(all.failed) + " failed, " +
-         grouped(all.timed_out) + " timed out, " + grouped(static_cast<std::uint64_t>(played.timeline.in_flight)) + " still in work at the end.";
+         grouped(all.timed_out) + " timed out, " + grouped(static_cast<std::uint64_t>(played.timeline.in_flight)) + " still in flight at the end.";
   return out;
 }
 
 std::string gap_line(const Played& played) {
-  if (played.timeline.total.completed == 0) return "Nothing was completed.";
+  if (played.timeline.total.completed == 0) return "No command completed.";
   const Gap gap = longest_gap(played.timeline);
   if (gap.length() < 1s && gap.length() + gap.blur <= 2s) return "The cluster never stopped as a whole.";
-  return "The longest time without a completion: " + human_time(seconds(gap.length()), 3) + " from " + clock_text(gap.from) + " on" +
-         (gap.blur > 0ns ? ", to within " + human_time(seconds(gap.blur), 2) : "") + '.';
+  return "The longest period in which no command completed was " + human_time(seconds(gap.length()), 3) + ", starting at " + clock_text(gap.from) +
+         (gap.blur > 0ns ? ", accurate to " + human_time(seconds(gap.blur), 2) : "") + '.';
 }
 
 std::vector<std::string> normality_lines(const Played& played) {
   const auto usual = usual_latency(played);
-  if (!usual) return {"The time until latency is normal again is unknown: too few commands came before the first fault."};
+  if (!usual) return {"The latency recovery time is unknown, because too few commands were sent before the first fault."};
   std::vector<std::string> lines;
   for (const Normality& one : normal_again(played)) {
     const IncidentFault& fault = played.faults[one.fault];
     const Instant since = one.at_its_end ? fault.to : fault.from;
     const std::string when = one.at_its_end ? "After the end of '" + fault.label + "'" : "After '" + fault.label + "'";
     if (!one.from)
-      lines.push_back(when + " latency and errors are not back to normal before the next event or the end.");
+      lines.push_back(when + ", latency and errors do not return to normal before the next event or the end of the incident.");
     else if (*one.from > since + 100ms)
-      lines.push_back(when + " latency and errors are back to normal in " + human_time(seconds(*one.from - since), 3) + '.');
+      lines.push_back(when + ", latency and errors are back to normal in " + human_time(seconds(*one.from - since), 3) + '.');
     else
-      lines.push_back(when + " latency and errors stay normal.");
+      lines.push_back(when + ", latency and errors stay normal.");
     if (lines.size() == 2 * most_told) break;
   }
   if (!lines.empty())
-    lines.back() += " (Normal: nine of ten commands within " + human_time(seconds(*usual), 3) + ", the 99th percentile before the first fault.)";
+    lines.back() += " Latency counts as normal when 90 % of commands complete within " + human_time(seconds(*usual), 3) +
+                    ", which was the p99 before the first fault.";
   return lines;
 }
 
@@ -101,7 +102,7 @@ const char* limiter_of(const workload::FlowControl& flow) {
 }
 
 std::string limiter_line(const Played& played, const std::string& commands) {
-  if (!played.unlimited && played.unlimited_ends.empty()) return "Flow control is off: no request is rejected because of too many others.";
+  if (!played.unlimited && played.unlimited_ends.empty()) return "Flow control is off, so no request is rejected because of overload.";
   const Counts& with = played.timeline.total;
   const auto limit = static_cast<std::size_t>(Rejected::request_limit), writes = static_cast<std::size_t>(Rejected::write_limit);
   const double length = seconds(played.incident.length);
@@ -111,27 +112,27 @@ std::string limiter_line(const Played& played, const std::string& commands) {
   };
   const std::string line = std::string("Flow control (") + limiter_of(played.options.flow) + ") rejected " +
                            counted(with.rejected[limit] + with.rejected[writes], commands) + " and completed " + per_s(with.completed) + p99(played.timeline);
-  if (!played.unlimited) return line + "; without it the same load is more than can be simulated: " + played.unlimited_ends + '.';
+  if (!played.unlimited) return line + ". Without it, the same load is too large to simulate: " + played.unlimited_ends + '.';
   const Counts& without = played.unlimited->total;
-  return line + "; without it the same load has " + per_s(without.completed) + " completed" + p99(*played.unlimited) + ", " +
+  return line + ". Without it, the same load results in " + per_s(without.completed) + " completed" + p99(*played.unlimited) + ", " +
          grouped(without.timed_out) + " timed out.";
 }
 
 std::string exported_again_line(const Played& played) {
-  return "A new leader exports up to " + grouped(static_cast<std::uint64_t>(played.timeline.exported_again)) + " records again, which is " +
+  return "A new leader re-exports up to " + grouped(static_cast<std::uint64_t>(played.timeline.exported_again)) + " records, which is " +
          fixed(exported_again_s(played), 1) + " s of its partition's log.";
 }
 
 std::string busiest_line(const Played& played) {
   const workload::Station* busiest = played.timeline.busiest();
   if (busiest == nullptr) return "";
-  return "Busiest over the whole time: " + name(*busiest, played.deployment) + ", " + fixed(100 * busiest->utilisation, 1) + " % used.";
+  return "The busiest resource overall is " + name(*busiest, played.deployment) + ", at " + fixed(100 * busiest->utilisation, 1) + " % utilisation.";
 }
 
 analysis::Sheet outcome_sheet(const Played& played) {
   analysis::Sheet sheet{.key = "outcome",
-                        .title = "What became of the commands",
-                        .method = method_of(played) + "; latency of what was completed, from sending to answer",
+                        .title = "Outcome of the commands",
+                        .method = method_of(played) + "; latency of completed commands, from request to response",
                         .columns = {{"flow_control", "flow control", ""},
                                     {"offered", "offered", "1"},
                                     {"completed", "completed", "1"},
@@ -141,7 +142,7 @@ analysis::Sheet outcome_sheet(const Played& played) {
                                     {"rejected_no_leader", "no leader", "1"},
                                     {"failed", "failed", "1"},
                                     {"timed_out", "timed out", "1"},
-                                    {"in_flight", "in work", "1"},
+                                    {"in_flight", "in flight", "1"},
                                     {"accepted", "", "1"},
                                     {"retried", "", "1"},
                                     {"lost_entries", "", "1"},
@@ -191,27 +192,28 @@ analysis::Sheet outcome_sheet(const Played& played) {
 
 analysis::Sheet phase_sheet(const Played& played) {
   const bool exports = played.deployment.service.exported > 0;
-  analysis::Sheet sheet{.key = "phases",
-                        .title = "Phases",
-                        .method = method_of(played) + "; failed and timed out are commands, the latencies those of the phase's completions",
-                        .columns = {{"phase", "phase", ""},
-                                    {"from", "from", "s"},
-                                    {"length", "length", "s"},
-                                    {"offered", "offered /s", "1/s"},
-                                    {"completed", "completed /s", "1/s"},
-                                    {"rejected", "rejected /s", "1/s"},
-                                    {"failed", "failed", "1"},
-                                    {"timed_out", "timed out", "1"},
-                                    {"latency_p50", "p50", "s"},
-                                    {"latency_p90", "", "s"},
-                                    {"latency_p99", "p99", "s"},
-                                    {"latency_max", "longest", "s"},
-                                    {"in_flight", "in work", "1"},
-                                    {"export_backlog", exports ? "not exported" : "", "1"},
-                                    {"client_retries", played.incident.load.retries.are_made() ? "retries /s" : "", "1/s"}},
-                        .rows = {},
-                        .shown = 20,
-                        .notes = {exports ? "In work and records not exported: at the phase's end." : "In work: at the phase's end."}};
+  analysis::Sheet sheet{
+      .key = "phases",
+      .title = "Phases",
+      .method = method_of(played) + "; 'failed' and 'timed out' count commands; latencies are for commands that completed in the phase",
+      .columns = {{"phase", "phase", ""},
+                  {"from", "from", "s"},
+                  {"length", "length", "s"},
+                  {"offered", "offered /s", "1/s"},
+                  {"completed", "completed /s", "1/s"},
+                  {"rejected", "rejected /s", "1/s"},
+                  {"failed", "failed", "1"},
+                  {"timed_out", "timed out", "1"},
+                  {"latency_p50", "p50", "s"},
+                  {"latency_p90", "", "s"},
+                  {"latency_p99", "p99", "s"},
+                  {"latency_max", "longest", "s"},
+                  {"in_flight", "in flight", "1"},
+                  {"export_backlog", exports ? "not exported" : "", "1"},
+                  {"client_retries", played.incident.load.retries.are_made() ? "retries /s" : "", "1/s"}},
+      .rows = {},
+      .shown = 20,
+      .notes = {exports ? "Commands in flight and unexported records are counted at the end of each phase." : "Commands in flight are counted at the end of each phase."}};
   for (const IncidentPhase& phase : played.phases) {
     const Interval& of = phase.of;
     sheet.rows.push_back({{phase.name, {}},
@@ -236,7 +238,7 @@ analysis::Sheet phase_sheet(const Played& played) {
 analysis::Sheet station_sheet(const Played& played) {
   analysis::Sheet sheet{.key = "stations",
                         .title = "Where commands wait, the busiest first",
-                        .method = method_of(played) + "; over the whole time, also while brokers were away",
+                        .method = method_of(played) + "; averaged over the whole incident, including the time when brokers were down",
                         .columns = {{"station", "station", ""},
                                     {"resource", "resource", ""},
                                     {"utilisation", "used", "1"},
@@ -298,13 +300,14 @@ std::vector<TimelineColumn> timeline_columns(std::size_t partitions) {
 bool is_absent(const TimelineColumn& column, const Interval& interval) { return column.key.starts_with("latency") && interval.latency.count == 0; }
 
 analysis::Sheet timeline_sheet(const Played& played) {
-  analysis::Sheet sheet{.key = "timeline",
-                        .title = "Timeline",
-                        .method = method_of(played) + "; in work, not exported and leaders at each interval's end, leader -1: none",
-                        .columns = {},
-                        .rows = {},
-                        .shown = 0,
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = "timeline",
+      .title = "Timeline",
+      .method = method_of(played) + "; commands in flight, unexported records and leaders at the end of each interval; -1 means no leader",
+      .columns = {},
+      .rows = {},
+      .shown = 0,
+      .notes = {}};
   const auto columns = timeline_columns(played.deployment.partitions.size());
   for (const TimelineColumn& column : columns) sheet.columns.push_back({column.key, column.key, column.unit});
   for (const Interval& interval : played.timeline.intervals) {
@@ -339,11 +342,11 @@ std::vector<LawRow> law_of(const Played& played) {
 analysis::Sheet law_sheet(const Played& played) {
   const bool even = played.incident.load.routing == workload::Routing::even;
   analysis::Sheet sheet{.key = "law",
-                        .title = "What the cluster carries, by the bottleneck law",
-                        .method = std::string("exact for the state at each phase's end; ") +
-                                  (even ? "each partition gets the same, so the fullest one decides" : "what one partition cannot take another can"),
+                        .title = "Sustainable throughput, from bottleneck analysis",
+                        .method = std::string("computed for the state at the end of each phase; ") +
+                                  (even ? "all partitions get the same load, so the busiest one sets the limit" : "load that one partition cannot handle goes to another"),
                         .columns = {{"state", "state", ""},
-                                    {"capacity", "carries /s", "1/s"},
+                                    {"capacity", "sustains /s", "1/s"},
                                     {"binding", "binding", ""},
                                     {"next_per_s", "next at /s", "1/s"},
                                     {"next", "next", ""}},
@@ -372,8 +375,8 @@ std::string law_line(const Played& played) {
       *std::min_element(rows.begin() + 1, rows.end(), [](const LawRow& a, const LawRow& b) { return a.capacity.per_s < b.capacity.per_s; });
   if (!std::isfinite(before.capacity.per_s)) return "";
   const IncidentPhase& first = played.phases.front();
-  const std::string when = !first.is_quiet ? " at first, '" + first.name + "'" : played.faults.empty() ? "" : " before";
-  std::string out = "By the bottleneck law the cluster carries " + say(before) + when;
+  const std::string when = !first.is_quiet ? " at first, '" + first.name + "'" : played.faults.empty() ? "" : " before the fault";
+  std::string out = "According to bottleneck analysis, the cluster sustains " + say(before) + when;
   if (least.capacity.per_s < before.capacity.per_s) out += ", and " + say(least) + " in the worst phase, '" + least.state + "'";
   return out + '.';
 }
@@ -388,8 +391,8 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
                (scenario.clusters.size() > 1 ? " of the cluster " + cluster.name : "") + " under load, every command simulated" +
                analysis::scope_said({&product_of(cluster).words, 1});
   for (std::size_t f = 0; f < std::min(most_told, played.faults.size()); ++f) book.headline.push_back(fault_line(played.faults[f]));
-  if (played.faults.size() > most_told) book.headline.push_back("And " + counted(played.faults.size() - most_told, "faults") + " more.");
-  if (played.too_late > 0) book.headline.push_back(counted(played.too_late, "faults") + " of the script would begin after the end.");
+  if (played.faults.size() > most_told) book.headline.push_back("The script has " + counted(played.faults.size() - most_told, "more faults") + ".");
+  if (played.too_late > 0) book.headline.push_back(counted(played.too_late, "faults") + " in the script would begin after the incident ends.");
   for (std::string& line : start_lines(played)) book.headline.push_back(std::move(line));
   for (std::string& line : member_step_lines(played)) book.headline.push_back(std::move(line));
   for (std::string& line : people_lines(played)) book.headline.push_back(std::move(line));
@@ -416,15 +419,16 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   if (auto steps = steps_sheet(played)) book.sheets.push_back(std::move(*steps));
   if (readers == Readers::programs) book.sheets.push_back(timeline_sheet(played));
 
-  book.notes.push_back("all figures: " + method_of(played) + ". Another seed is another history; nines run tells how often what happens.");
-  book.notes.push_back("elections are those of the cluster at this scenario's load and are not slowed by a queue of commands.");
+  book.notes.push_back("all figures come from " + method_of(played) +
+                       ". Another seed gives a different run. Use nines run to see how often such faults happen.");
+  book.notes.push_back("elections are simulated at this scenario's load. Queued commands do not slow them down.");
   const workload::WriteLimitOptions& writes = played.options.flow.writes;
   if (!writes.throttling && writes.per_s <= 0 && played.timeline.total.rejected[static_cast<std::size_t>(Rejected::write_limit)] > 0)
     book.notes.push_back(
-        "a secondary storage that is too slow is assumed to hold commands back. A cluster without flowControl.writes.throttling may accept "
-        "them instead, until its disks are full.");
+        "the model assumes that a slow secondary storage throttles commands. Without flowControl.writes.throttling, a real cluster may keep "
+        "accepting them until its disks are full.");
   if (played.options.load.standalone_gateways > 0)
-    book.notes.push_back("standalone gateways hold the connections of clients; their work is charged to the CPU of the brokers.");
+    book.notes.push_back("standalone gateways hold the client connections, but their work is counted as CPU load on the brokers.");
   return readers == Readers::programs ? book : reworded(std::move(book), table_words_of(scenario));
 }
 

@@ -85,7 +85,7 @@ class ResultReader {
       notes.push_back((count == partitions() ? "all " : analysis::grouped(count) + " of ") + analysis::grouped(partitions()) + " partitions");
     const auto is_apart = [&](const world::Outage& one) { return one.end < longest->from || one.start > longest->to; };
     if (std::ranges::any_of(outages_, is_apart)) notes.emplace_back("the longest of several outages");
-    if (longest->to >= end_) notes.emplace_back("not over at the end");
+    if (longest->to >= end_) notes.emplace_back("still ongoing at the end");
     std::string note;
     for (const std::string& one : notes) note += (note.empty() ? "" : ", ") + one;
     return {seconds(longest->length()), in_words(longest->length()), label, note};
@@ -115,20 +115,20 @@ class ResultReader {
     const std::optional<Instant> normal = normal_after(played_, not_before);
     if (!normal) return not_recovered();
     if (*normal <= not_before + finest_interval) {
-      if (statements_.empty()) return {0ns, "not needed: latency and errors stay normal", "latency and errors stay normal"};
+      if (statements_.empty()) return {0ns, "none needed, because latency and errors stay normal", "latency and errors stay normal"};
       const Duration outage = statements_.front().length();
-      const std::string note = "nine of ten commands do not notice it";
-      return {outage, "the outage ends after " + in_words(outage) + "; " + note, note};
+      const std::string note = "90 % of commands are not affected";
+      return {outage, "the outage ends after " + in_words(outage) + ", and " + note, note};
     }
     const Duration time = *normal - fault.from;
     const bool avoids_partition = std::ranges::any_of(outages_, [&](const world::Outage& one) { return one.start < *normal && one.end > *normal + 1s; });
     const char* until = avoids_partition ? "only for requests that can use other partitions" : "until latency and errors are normal";
-    if (*normal < fault.to) return {time, "latency and errors are normal again after " + in_words(time), until};
+    if (*normal < fault.to) return {time, "latency and errors are back to normal after " + in_words(time), until};
     Instant over = fault.to;  // An earlier fault may outlast this one.
     for (const IncidentFault& other : played_.faults)
       if (other.from < fault.from && other.to <= *normal) over = std::max(over, other.to);
     const std::string note = (*normal > over ? in_words(*normal - over) + " after" : "at") + " the end of the fault" + (over > fault.to ? "s" : "");
-    return {time, "normal only after " + in_words(time) + ", " + note, note};
+    return {time, "back to normal only after " + in_words(time) + ", " + note, note};
   }
 
   // The end of the last outage or period of failures that begins before `before`. At least the start of the fault.
@@ -160,9 +160,9 @@ class ResultReader {
   Recovery recovery_of_errors() const {
     const Instant from = std::max(Instant{}, fault().from), last = end_of_errors(end_);
     if (last >= end_) return not_recovered();
-    const std::string note = "too few commands before the fault to judge the latency";
-    if (last == from) return {0ns, "not needed: no command fails; " + note, note};
-    return {last - from, "outages and errors end after " + in_words(last - from) + "; " + note, note};
+    const std::string note = "there are too few commands before the fault to judge the latency";
+    if (last == from) return {0ns, "none needed, because no command fails. However, " + note, note};
+    return {last - from, "outages and errors end after " + in_words(last - from) + ", but " + note, note};
   }
 
   bool loses_data() const {
@@ -183,7 +183,7 @@ class ResultReader {
     if (*recovery.time > 0ns && fault().from + *recovery.time >= fault().to) return {slowly, "Normal only after the fault ends"};
     const std::string words = *recovery.time > 0ns ? "Recovers in " + in_words(*recovery.time) : "Keeps working";
     const auto outlasts = [&](const LostCapability& lost) { return lost.length > std::max<Duration>(*recovery.time, 1min); };
-    if (std::ranges::any_of(played_.lost_capabilities, outlasts)) return {slowly, words + ", but not in all functions"};
+    if (std::ranges::any_of(played_.lost_capabilities, outlasts)) return {slowly, words + ", but some functions stay down"};
     return {*recovery.time <= 1min ? recovers : slowly, words};
   }
 

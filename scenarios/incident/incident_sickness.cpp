@@ -95,9 +95,9 @@ std::string leadership_words(const Played& played, const Cluster& cluster, const
   const std::size_t before = led_inside(played, cluster, fault, Instant{fault.at});
   const std::size_t after = led_inside(played, cluster, fault, Instant{fault.at + fault.duration});
   const std::size_t all = played.deployment.partitions.size();
-  if (after == 0) return before == 0 ? "it only follows" : "it loses its leadership";
-  if (all == 1) return before == 1 ? "it stays the leader" : "it becomes the leader";
-  return fmt::format("it {} {} of {}", after == before ? "keeps leading" : "then leads", after, product_of(cluster).words.partitions(all));
+  if (after == 0) return before == 0 ? "The server is only a follower" : "The server loses its leadership";
+  if (all == 1) return before == 1 ? "The server stays the leader" : "The server becomes the leader";
+  return fmt::format("The server {} {} of {}", after == before ? "keeps leading" : "then leads", after, product_of(cluster).words.partitions(all));
 }
 
 // The latency during the fault, and the rejections that clients do not see.
@@ -110,18 +110,19 @@ std::string meanwhile_words(const Played& played, const ScriptedFault& fault) {
     if (longest == nullptr || phase.to - phase.from > longest->to - longest->from) longest = &phase;
   }
   std::string words;
-  if (longest != nullptr && longest->of.latency.count > 0) words = "; p99 " + analysis::time_said(seconds(longest->of.latency.p99)) + " meanwhile";
+  if (longest != nullptr && longest->of.latency.count > 0)
+    words = ". The p99 latency is " + analysis::time_said(seconds(longest->of.latency.p99)) + " during the fault";
   const bool is_overload = !fault.is_of_full_disk && played.record.outages.empty();
   if (rerouted > 0)
-    words += fmt::format("; gateways redirect {}{}", analysis::counted(rerouted, "commands"), is_overload ? " because of back pressure" : "");
+    words += fmt::format(". Gateways redirect {}{}", analysis::counted(rerouted, "commands"), is_overload ? " because of back pressure" : "");
   return words;
 }
 
 std::string reaction_words(const Cluster& cluster) {
   const FullDiskRule rule = full_disk_rule(cluster);
-  const char* words = "the {broker} stops, and is started again when there is space";
-  if (rule.reaction == FullDiskReaction::blocks_cluster) words = "all {broker}s refuse writes until there is space";
-  if (rule.reaction == FullDiskReaction::rejects) words = "the {broker} rejects commands as a leader, and accepts no entries as a follower";
+  const char* words = "the {broker} stops, and is restarted once there is free space";
+  if (rule.reaction == FullDiskReaction::blocks_cluster) words = "all {broker}s refuse writes until there is free space";
+  if (rule.reaction == FullDiskReaction::rejects) words = "the {broker} rejects commands as a leader and log entries as a follower";
   return product_of(cluster).words.say(words) + (rule.is_assumed ? " (assumed)" : "");
 }
 
@@ -155,7 +156,7 @@ std::vector<analysis::AnswerLine> sickness_lines(const Played& played, const Clu
     const failure::Slowness slow = slowness_of(fault, played.world.modes);
     const char* assumed = slow.is_usual ? " (assumed)" : "";
     const bool keeps_roles = !fault.is_of_full_disk || full_disk_rule(cluster).reaction == FullDiskReaction::rejects;
-    const std::string then = keeps_roles ? "; " + leadership_words(played, cluster, fault) + meanwhile_words(played, fault) : "";
+    const std::string then = keeps_roles ? ". " + leadership_words(played, cluster, fault) + meanwhile_words(played, fault) : "";
     if (fault.is_of_full_disk)
       lines.push_back({"Full disk", reaction_words(cluster) + then});
     else if (effect == Effect::slow_cpu)
@@ -170,21 +171,25 @@ std::vector<std::string> unmodelled_sickness(const Played& played, const Cluster
   std::vector<std::string> all;
   const workload::Replication& how = played.deployment.replication;
   if (has_effect(played, Effect::slow_disk) && !how.follower_flush && how.leader_flush == workload::LeaderFlush::none)
-    all.emplace_back("no write waits for an fsync here, but real writes stall when a slow disk has filled the page cache");
+    all.emplace_back("writes do not wait for an fsync here. In a real cluster, they stall once a slow disk has filled the page cache");
   const bool enters_anywhere = product_of(cluster).client_way == clients::Way::any_member;
   if (has_effect(played, Effect::slow_disk) && enters_anywhere && !played.options.load.state_fsyncs && all.empty())
-    all.emplace_back("a server with a slow disk is assumed to answer as soon as the others have written; its own clients may wait for its disk");
+    all.emplace_back(
+        "the model assumes that a server with a slow disk responds as soon as the others have written. In a real cluster, its clients may have to "
+        "wait for its disk");
   const auto outlasts_timeout = [&](const ScriptedFault& fault) {
     return effect_of(fault, played.world.modes) == Effect::slow_disk && slowness_of(fault, played.world.modes).extra_delay > cluster.profile.election_timeout &&
            led_inside(played, cluster, fault, Instant{fault.at + fault.duration}) > 0;
   };
   if (cluster.profile.hung_disk_stops_heartbeats && std::ranges::any_of(played.incident.script, outlasts_timeout))
-    all.emplace_back("a real leader whose writes outlast the election timeout is probably replaced, and more commands may fail");
+    all.emplace_back(
+        "in a real cluster, a leader whose writes take longer than the election timeout is probably replaced, and more commands may fail");
   if (has_effect(played, Effect::slow_cpu))
-    all.emplace_back("heartbeats are assumed to stay punctual; a starved process can also miss them, or fail its probes");
+    all.emplace_back(
+        "the model assumes that heartbeats are sent on time. A process that is starved of CPU can also miss heartbeats or fail its probes");
   // camunda/camunda#13861.
   if (has_effect(played, Effect::no_space) && full_disk_rule(cluster).reaction == FullDiskReaction::rejects)
-    all.emplace_back("a broker that restarts with a full disk may stay unhealthy after the space is freed");
+    all.emplace_back("a broker that restarts with a full disk may stay unhealthy after space is freed");
   return all;
 }
 

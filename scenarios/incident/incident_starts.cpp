@@ -19,7 +19,7 @@ std::string obstacle_of(const failure::Start& start, const Played& played) {
   const world::StartOptions& options = played.world.clusters[played.incident.cluster].start;
   if (options.can_be_overtaken && world::slowest_start(played.world, played.incident.cluster).is_overtaken())
     return "the leader deletes its log faster than the follower receives a snapshot";
-  return options.probe_s > 0 ? "the probe kills the broker while it receives a snapshot (assuming that it waits for one)" : "";
+  return options.probe_s > 0 ? "the probe kills the broker while it receives a snapshot (assuming that the probe waits for the snapshot)" : "";
 }
 
 }  // namespace
@@ -57,28 +57,29 @@ void block_hopeless_starts(const Cluster& cluster, Played& played) {
 }
 
 std::string start_words(const PlayedStart& one) {
-  if (!one.obstacle.empty()) return "forever from " + clock_text(one.from) + " on, because " + one.obstacle;
+  if (!one.obstacle.empty()) return "forever, starting at " + clock_text(one.from) + ", because " + one.obstacle;
   const failure::Start& start = one.start;
   std::string steps;
   const auto add = [&](Duration time, const char* what) {
-    if (time >= least_told_step) steps += (steps.empty() ? ": " : ", ") + analysis::time_said(seconds(time)) + what;
+    if (time >= least_told_step) steps += (steps.empty() ? " (" : ", ") + analysis::time_said(seconds(time)) + what;
   };
-  add(start.sealed, " until people have unsealed it (assumed)");
+  add(start.sealed, " until operators have unsealed it (assumed)");
   add(start.open, one.scans ? " to scan the log" : " to open the state");
   if (start.replay > start.catch_up)
     add(start.replay, " to replay the log");
   else
     add(start.catch_up, start.needs_snapshot ? " to receive a snapshot" : " to receive the log");
-  return analysis::time_said(seconds(start.counts())) + " from " + clock_text(one.from) + " on" + steps;
+  return analysis::time_said(seconds(start.counts())) + ", starting at " + clock_text(one.from) + steps + (steps.empty() ? "" : ")");
 }
 
 std::vector<std::string> start_lines(const Played& played) {
   const std::vector<PlayedStart> starts = played_starts(played, 1s);
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < std::min(starts.size(), most_told_starts); ++i)
-    lines.push_back((starts[i].start.open + starts[i].start.sealed > 0ns ? "The start after the stop of " : "The return of ") + starts[i].where +
-                    " takes " + start_words(starts[i]) + '.');
-  if (starts.size() > most_told_starts) lines.push_back("And " + analysis::counted(starts.size() - most_told_starts, "starts") + " more.");
+    lines.push_back((starts[i].start.open + starts[i].start.sealed > 0ns ? "Restarting after the stop of " : "Catching up after the return of ") +
+                    starts[i].where + " takes " + start_words(starts[i]) + '.');
+  if (starts.size() > most_told_starts)
+    lines.push_back("The incident also includes " + analysis::counted(starts.size() - most_told_starts, "more restarts") + ".");
   return lines;
 }
 

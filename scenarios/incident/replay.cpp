@@ -148,7 +148,7 @@ std::string partition_name(const Scenario& scenario, std::uint32_t partition) {
 Result<Film> replay(const Scenario& scenario, const OutageKey& outage, const std::function<bool()>& interrupted) {
   world::Options options = to_world(scenario);
   options.keeps_links = true;
-  const auto other_history = [] { return fail(Place{}, "this program simulates another history than the run had"); };
+  const auto other_history = [] { return fail(Place{}, "this version of nines simulates different events than the original run"); };
   const auto plan = std::make_shared<const world::Plan>(std::move(options));
   if (outage.partition >= plan->groups.size()) return other_history();
   const Instant from = std::max(Instant{}, Instant{} + outage.start - before);
@@ -192,11 +192,11 @@ Result<Film> replay(const Scenario& scenario, const OutageKey& outage, const std
   for (workload::Load::Step& step : load.rates) step.per_s = std::min(step.per_s, sampled_per_s);
   auto complete = with_commands(scenario, std::move(played), interrupted);
   if (!complete)
-    return fail(Place{}, complete.error().cause == NotPlayed::Cause::interrupted ? "interrupted: nothing is written" : complete.error().why);
+    return fail(Place{}, complete.error().cause == NotPlayed::Cause::interrupted ? "interrupted, so nothing was written" : complete.error().why);
   Film film = cut(scenario, *complete, moment, PartitionId{outage.partition});
   if (is_sample) film.result.failed.label += " in a sample";
   film.title = 'P' + partition_name(scenario, outage.partition).substr(1) + " is down for " + analysis::human_time(seconds(outage.end - outage.start), 2);
-  film.subtitle += "; an outage after " + analysis::human_time(seconds(outage.start), 3) + " of replication " + std::to_string(outage.replication);
+  film.subtitle += "; this outage begins " + analysis::human_time(seconds(outage.start), 3) + " into replication " + std::to_string(outage.replication);
   SIM_CHECK(moment.world.finish(end, 0).history == record.history, "the recording of a film has changed what happens");
   return film;
 }

@@ -153,8 +153,8 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
   const Request request = request_of_run(options);
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);
   if (!evaluation.refusal().empty()) {
-    const std::string what =
-        fmt::format("the {} method cannot express this scenario: {}. --method auto simulates it", word(request.method), evaluation.refusal().front().what);
+    const std::string what = fmt::format("the {} method cannot handle this scenario: {}. Use --method auto to simulate it", word(request.method),
+                                         evaluation.refusal().front().what);
     return {file.path, Exit::scenario_invalid, {{{name}, what}}};
   }
   analysis::Report report = report_of_run(evaluation, *loaded->source, options);
@@ -196,7 +196,7 @@ std::string answer_as_bytes(const BatchFiles& all, const BatchFile& file, Argume
   try {
     answer = evaluated_file(all, file, options);
   } catch (const std::exception& error) {
-    answer = {file.path, Exit::internal_error, {{{file.path}, std::string("this is a bug of nines, please report it: ") + error.what()}}};
+    answer = {file.path, Exit::internal_error, {{{file.path}, std::string("this is a bug in nines, please report it: ") + error.what()}}};
   }
   if (stop_asked()) throw std::runtime_error("interrupted");  // The journal must not keep an answer that was cut short.
   return bytes_of_answer(answer);

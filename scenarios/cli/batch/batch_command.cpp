@@ -222,7 +222,7 @@ Exit run_batch(const Arguments& arguments) {
 Exit merge_batch(const Arguments& arguments, const std::vector<std::string>& folders, const std::string& identity) {
   for (const char* option : {"metrics", "sort", "pass", "section"}) {
     if (!arguments.has_typed(option)) continue;
-    log_error(std::string("--") + option + " is for sweeps, and this is a batch");
+    log_error(std::string("--") + option + " applies only to sweeps, but this is a batch");
     return Exit::usage;
   }
   if (const auto refused = refuse_answer_files(arguments)) return *refused;
@@ -249,7 +249,7 @@ Perform open_batch(const std::string& description) {
   const std::optional<Arguments> options = options_of_batch(identity);
   auto files = batch_files_in(std::string_view(description).substr(end + 1));
   if (!options || !files || identity_of_batch(*options) != identity) {
-    log_error("the first process of mpirun is another build of nines");
+    log_error("the first mpirun process is running a different build of nines");
     return {};
   }
   return answering(std::make_shared<const BatchFiles>(std::move(*files)), *options, 1);

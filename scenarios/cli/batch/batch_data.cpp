@@ -23,10 +23,10 @@ analysis::SweepShape shape_of_batch(const EachAnswer& answers) {
   analysis::SweepDimension along{"scenario", "the path of the scenario, or its name in the library", "", {}};
   along.also = {{"name", "the name in the scenario's metadata", "", {}},
                 {"product", "the product that its clusters run", "", {}},
-                {"commands", "what its load and its throughput count", "", {}},
+                {"commands", "the unit of its load and throughput", "", {}},
                 {"status", "its verdict, not_judged or error", "", {}},
                 {"error", "why it has no figures", "", {}},
-                {"exit_code", "the exit code of its own run", "1", {}}};
+                {"exit_code", "the exit code if it is run on its own", "1", {}}};
   analysis::SweepShape shape;
   std::set<std::pair<std::string, std::string>> known;
   answers([&](BatchAnswer&& answer) {

@@ -115,7 +115,7 @@ FoundFile found_file(const std::string& path) {
   const bool is_yaml = extension == ".yaml" || extension == ".yml";
   if (!has_name_of_data(path) || !can_be_read_again(path)) return {};
   std::error_code ignored;
-  if (!std::filesystem::exists(path, ignored)) return {unreadable, {{{}, "cannot read " + shown(path) + ": the link leads nowhere"}}};
+  if (!std::filesystem::exists(path, ignored)) return {unreadable, {{{}, "cannot read " + shown(path) + ": it is a broken symbolic link"}}};
   const ReadWatch unwatched([](const std::string&) {});  // It may be an earlier output. A scenario is read again, and then guarded.
   const auto text = read_text(path, most_import_bytes);
   if (!text) return {unreadable, text.error()};
@@ -195,7 +195,7 @@ class BatchReader {
     if (std::ranges::any_of(paths_, is_inside)) return;
     if (purpose_ == Purpose::find && arguments_.command != Command::validate && std::ranges::any_of(paths_of(all_.skipped_clusters), is_inside))
       return;
-    const std::string what = "the folder " + shown(folder) + " holds no scenario: a .yaml file with 'kind: Scenario'";
+    const std::string what = "the folder " + shown(folder) + " contains no scenario (a .yaml file with 'kind: Scenario')";
     add_error(folder, Exit::input_or_output, {{{}, what}});
   }
 
@@ -258,7 +258,7 @@ class BatchReader {
   void add_scenario(const ClusterFiles& cluster) {
     const std::string& path = cluster.first();
     if (can_be_read_again(path) && analysis::is_hdf5(path))
-      return add_error(path, Exit::scenario_invalid, {{{}, shown(path) + " is a result file: to repeat it, run it alone"}});
+      return add_error(path, Exit::scenario_invalid, {{{}, shown(path) + " is a result file. To repeat it, run it on its own"}});
     if (!paths_.insert(path).second) return;
     paths_.insert(cluster.paths.begin(), cluster.paths.end());
     const auto loaded = load(path, embedded_catalogs(), arguments_.settings, wanted_by(arguments_), {}, {}, cluster.others());
@@ -343,10 +343,10 @@ std::vector<std::string> skipped_said(const BatchFiles& files) {
   const std::size_t clusters = files.skipped_clusters.size();
   for (const std::string& path : paths_of(files.skipped_clusters)) words.push_back(safe_line(quoted(path)));
   if (!words.empty())
-    sentences.push_back(fmt::format("Skipped: {} without a scenario. To include {}, add to the command: {}", analysis::counted(clusters, "clusters"),
-                                    clusters == 1 ? "it" : "them", fmt::join(words, " ")));
+    sentences.push_back(fmt::format("Skipped {} without a scenario. To include {}, add this to the command: {}",
+                                    analysis::counted(clusters, "clusters"), clusters == 1 ? "it" : "them", fmt::join(words, " ")));
   if (files.skipped.size() > words.size())
-    sentences.push_back("Skipped: " + analysis::counted(files.skipped.size() - words.size(), "files") + " of other kinds.");
+    sentences.push_back("Skipped " + analysis::counted(files.skipped.size() - words.size(), "files") + " of other kinds.");
   return sentences;
 }
 

@@ -77,8 +77,8 @@ void adopt_answers(Journal& journal) {
     return is_useless;
   });
   if (kept > 0)
-    log_warning("the journal has " + analysis::counted(kept, "answers") + " of another version of nines (" + builds_of(journal).back() +
-                "). For results of one version, remove the journal and start again");
+    log_warning("the journal has " + analysis::counted(kept, "results") + " from another version of nines (" + builds_of(journal).back() +
+                "). To get all results from one version, delete the journal and start again");
 }
 
 Result<void> store_files(const BatchFiles& files, const Shard& shard, Journal& journal) {
@@ -101,12 +101,12 @@ Result<BatchFiles> stored_files(Journal& journal) {
     std::optional<BatchFiles> own = batch_files_in(payload_of(journal, entry));
     if (!own) break;
     if (const std::string path = first ? first_difference(first->files, own->files) : ""; !path.empty())
-      return fail(Place{}, fmt::format("shards {} and {} have not read the same {}: run all shards again with --resume, and merge again",
+      return fail(Place{}, fmt::format("shards {} and {} read different versions of {}. Run all shards again with --resume, then merge again",
                                        latest.begin()->first + 1, shard + 1, path));
     if (!first) first = std::move(own);
     if (shard == latest.rbegin()->first) return std::move(*first);
   }
-  return fail(Place{}, "the journal has no list of files that this version can read: run the batch again with --resume");
+  return fail(Place{}, "the journal has no file list that this version can read. Run the batch again with --resume");
 }
 
 StoredAnswers::StoredAnswers(const BatchFiles& files, Journal& journal, analysis::Enforced enforced)
@@ -123,7 +123,7 @@ std::optional<BatchAnswer> StoredAnswers::of(std::size_t file) const {
   const std::optional<Journal::Entry>& entry = entries_[file];
   if (!entry) return std::nullopt;
   auto answer = batch_answer_in(payload_of(*journal_, *entry), enforced_);
-  if (!answer) throw UnreadableJournal({{Place{}, "the journal's answer to " + files_->files[file].path + " is damaged: remove the journal"}});
+  if (!answer) throw UnreadableJournal({{Place{}, "the journal's result for " + files_->files[file].path + " is damaged. Delete the journal"}});
   return answer;
 }
 

@@ -43,11 +43,11 @@ std::vector<analysis::Gate> gates_of_answer(const BatchAnswer& answer) {
   for (Gate& gate : all) gate.suite = answer.path;
   if (!answer.errors.empty() || answer.exit == Exit::internal_error) {
     Gate& gate = all.emplace_back(Gate{.text = "the scenario is answered", .place = {answer.path}, .suite = answer.path, .kind = Gate::Kind::error});
-    gate.because = answer.errors.empty() ? "a replication broke an invariant of nines itself" : answer.error_said();
+    gate.because = answer.errors.empty() ? "a replication violated an internal invariant of nines" : answer.error_said();
     if (!answer.errors.empty() && answer.errors.front().place.line > 0) gate.place = answer.errors.front().place;
   } else if (std::ranges::none_of(all, &Gate::counts)) {
     all.push_back({.text = "expect",
-                   .because = "nothing is expected of this scenario, so nothing is checked",
+                   .because = "this scenario has no expectations, so nothing is checked",
                    .place = {answer.path},
                    .suite = answer.path,
                    .counts = false,
@@ -108,7 +108,7 @@ void BatchSummary::add_findings(const BatchAnswer& answer) {
   if (answer.verdict.requirements > 0)
     for (const std::string& sentence : answer.verdict.scope.decided_by) findings_.push_back({answer.path, "Assumed", sentence, Mark::open});
   if (answer.is_cut_short)
-    findings_.push_back({answer.path, "Stopped", "--max-time was up after " + analysis::counted(answer.row.replications, "replications"), Mark::open});
+    findings_.push_back({answer.path, "Stopped", "--max-time ran out after " + analysis::counted(answer.row.replications, "replications"), Mark::open});
   for (const analysis::Alarm& alarm : answer.row.alarms) findings_.push_back({answer.path, "Alarm", alarm.text, Mark::open});
 }
 
@@ -123,18 +123,18 @@ std::string BatchSummary::title() const {
   std::vector<std::string> parts;
   for (const auto& [key, word] : words)
     if (counts_.contains(key)) parts.push_back(analysis::grouped(counts_.at(key)) + ' ' + word);
-  if (const std::size_t open = files_->files.size() - answers_.size(); open > 0) parts.push_back(analysis::grouped(open) + " not answered yet");
+  if (const std::size_t open = files_->files.size() - answers_.size(); open > 0) parts.push_back(analysis::grouped(open) + " not evaluated yet");
   const auto leaves_out = [](const BatchAnswer& answer) { return !answer.verdict.scope.left_out.empty(); };
   const auto partial = std::ranges::count_if(answers_, leaves_out);
-  const std::string scope = partial > 0 ? fmt::format("; {} with parts left out", partial) : "";
+  const std::string scope = partial > 0 ? fmt::format(" ({} only partly judged)", partial) : "";
   return fmt::format("{}: {}{}", analysis::counted(files_->files.size(), "scenarios"), fmt::join(parts, ", "), scope);
 }
 
 std::vector<std::string> BatchSummary::notes() const {
   std::vector<std::string> all;
-  if (counts_.contains("not_judged")) all.emplace_back("Not judged: it has no requirements (expect:).");
+  if (counts_.contains("not_judged")) all.emplace_back("A scenario is not judged if it has no requirements (expect:).");
   if (currencies_.size() > 1)
-    all.push_back("Prices are in " + analysis::listed({currencies_.begin(), currencies_.end()}) + "; --currency gives them in one.");
+    all.push_back("Prices are in " + analysis::listed({currencies_.begin(), currencies_.end()}) + ". Use --currency to convert them to one currency.");
   for (std::string& sentence : skipped_said(*files_)) all.push_back(std::move(sentence));
   return all;
 }
@@ -148,7 +148,9 @@ analysis::AnswerTable BatchSummary::table() const {
   if (columns.empty()) columns.push_back({"Verdict"});
   analysis::AnswerTable table{.headings = {{"Scenario"}}, .is_long = true};
   if (has_several_clusters_)
-    table.notes = {"Of several clusters, the availability is that of all at once. Each other figure is that of the worst one."};
+    table.notes = {
+        "For a scenario with several clusters, the availability is the share of time in which all of them are up. Every other figure is for the "
+        "worst cluster."};
   for (const auto& [title, index] : columns) {
     const analysis::ScoreRow& row = analysis::score_rows()[index];
     table.headings.push_back({title, {}, row.is_verdict() || row.loss ? Align::left : Align::right});

@@ -84,7 +84,7 @@ Result<FleetChanges> FleetChanges::of(const Arguments& arguments) {
     if (std::error_code ignored; std::filesystem::exists(operand, ignored))
       changes.operands_.push_back(operand);
     else if (paths->empty())
-      return fail(Place{}, "there is no file " + shown(operand) + ", neither here nor in " + arguments.base);
+      return fail(Place{}, "there is no file " + shown(operand) + " in the working tree or in " + arguments.base);
   }
   changes.git_ = std::move(*git);
   return changes;
@@ -121,7 +121,7 @@ Result<std::string> FleetChanges::read_earlier(const std::string& path, std::siz
   if (!git_ && !is_plain_file(path_in_old_folder(path))) return fail(Place{}, "cannot read " + shown(path_in_old_folder(path)));
   if (!git_) return read_text(path_in_old_folder(path), limit);
   auto text = git_->read(path, limit);
-  if (!text || !*text) return fail(Place{}, "git has no " + shown(path));
+  if (!text || !*text) return fail(Place{}, "git cannot find " + shown(path));
   return std::move(**text);
 }
 

@@ -66,7 +66,7 @@ std::vector<char*> environment_for_git() {
 }
 
 tl::unexpected<Errors> cannot_start_git(int error) {
-  if (error == ENOENT) return fail(Place{}, "--base needs the program git, which is not in the PATH: install it, or give both scenarios as files");
+  if (error == ENOENT) return fail(Place{}, "--base needs git, which is not in the PATH. Install it, or give both scenarios as files");
   return fail(Place{}, "cannot start git: " + std::generic_category().message(error));
 }
 
@@ -107,10 +107,11 @@ std::string first_line_of(const GitAnswer& answer) { return answer.out.substr(0,
 
 std::string unknown_revision(const std::string& revision, const std::filesystem::path& top) {
   const auto shallow = run_git(top, {"rev-parse", "--is-shallow-repository"});
-  const std::string what = "git knows no revision " + shown(revision);
+  const std::string what = "git cannot find the revision " + shown(revision);
   if (shallow && first_line_of(*shallow) == "true")
-    return what + ", and this clone is shallow: fetch the revision first, or clone with history (GitHub: 'fetch-depth: 0'; GitLab: 'GIT_DEPTH: 0')";
-  return what + ": name a branch, a tag or a commit ('git branch --all' lists the branches), or run 'git fetch' first";
+    return what +
+           ", and this clone is shallow. Fetch the revision first, or clone with the full history (GitHub: 'fetch-depth: 0'; GitLab: 'GIT_DEPTH: 0')";
+  return what + ". Give a branch, a tag or a commit ('git branch --all' lists the branches), or run 'git fetch' first";
 }
 
 }  // namespace
@@ -120,7 +121,7 @@ Result<GitRevision> GitRevision::open(const std::string& revision, const std::st
   for (std::error_code ignored; folder.has_relative_path() && !std::filesystem::is_directory(folder, ignored);) folder = folder.parent_path();
   const auto top = run_git(folder.empty() ? "." : folder, {"rev-parse", "--show-toplevel"});
   if (!top) return fail(top.error());
-  if (!top->is_fine) return fail(Place{}, fmt::format("--base needs {} to be in a git repository; git says: {}", file, top->complaint));
+  if (!top->is_fine) return fail(Place{}, fmt::format("--base needs {} to be in a git repository. git reports: {}", file, top->complaint));
   GitRevision found;
   found.top_ = first_line_of(*top);
   const auto commit = run_git(found.top_, {"rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}"});
@@ -162,7 +163,8 @@ Result<std::optional<std::string>> GitRevision::read(const std::string& path, st
   if (!answer->is_fine) return cannot(answer->complaint);
   const std::string header = first_line_of(*answer);
   if (header == object + " missing" || header.starts_with("notdir ")) return std::nullopt;
-  if (header != "blob") return cannot(header == "tree" ? "it is a directory" : "it is a link that does not lead to a file of the repository");
+  if (header != "blob")
+    return cannot(header == "tree" ? "it is a directory" : "it is a symbolic link that does not point to a file in the repository");
   const std::size_t start = header.size() + 1;
   return answer->out.substr(start, std::min(answer->out.size() - start - 1, limit + 1));  // Git ends the text with a line break of its own.
 }

@@ -97,11 +97,11 @@ Result<void> write_advice_files(const AdviceInputs& inputs, const Relocation& re
 // Options that cannot be used together. Returns a sentence, or nothing.
 std::string contradiction_in(const Arguments& typed) {
   if (!typed.from.empty()) {
-    if (!typed.operands.empty()) return "--from continues an earlier search: leave out " + shown(typed.operands.front());
+    if (!typed.operands.empty()) return "--from continues an earlier search, so leave out " + shown(typed.operands.front());
     for (const std::string& name : typed.typed) {
       const Option* option = option_named(name, bit(Command::advise));
       if (option != nullptr && (option->traits & Option::shapes_designs) != 0)
-        return "--" + name + " changes the designs themselves: search again, without --from";
+        return "--" + name + " changes the designs themselves, so search again without --from";
     }
     std::error_code ignored;
     if (!std::filesystem::exists(typed.from, ignored)) return "there is no file " + shown(typed.from);
@@ -159,7 +159,8 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
       return Exit::input_or_output;
     }
     const std::string gate = scenario_next_to(arguments.helm);
-    book.answer.next.push_back("Helm values: " + arguments.helm + "; follow its first lines." + (gate.empty() ? "" : " For CI: " + gate));
+    book.answer.next.push_back("Wrote the Helm values to " + arguments.helm + ". Follow the instructions at the top of that file." +
+                               (gate.empty() ? "" : " For CI: " + gate));
   }
   if (const Exit printed = print_advice(advice, book, arguments); printed != Exit::fine) return printed;
   if (!arguments.space.empty()) {

@@ -38,7 +38,7 @@ tl::expected<AdviceInputs, Exit> with_start(AdviceInputs inputs, Source source) 
   for (const char* name : {"cloud", "region", "regions", "profile", "platform", "coverage", "clients", "rpo", "rto", "data-in", "tasks", "bpmn",
                            "payload", "duration", "running", "sites", "round-trips", "machines", "disk-price"}) {
     if (!inputs.arguments.has_typed(name)) continue;
-    log_error(fmt::format("the scenario already says what --{} would: change the scenario, or give only requirements", name));
+    log_error(fmt::format("the scenario already defines what --{} would set. Change the scenario instead, or give only requirements", name));
     return tl::unexpected(Exit::usage);
   }
   inputs.start = std::move(source);
@@ -48,7 +48,7 @@ tl::expected<AdviceInputs, Exit> with_start(AdviceInputs inputs, Source source) 
 // The operand is a file of requirements or a scenario to improve.
 tl::expected<AdviceInputs, Exit> from_operand(const Arguments& typed) {
   if (analysis::is_hdf5(typed.operands.front())) {
-    log_error(typed.operands.front() + " is a result file: give a scenario or requirements, or continue an earlier advice with --from");
+    log_error(typed.operands.front() + " is a result file. Give a scenario or requirements, or continue an earlier search with --from");
     return tl::unexpected(Exit::scenario_invalid);
   }
   auto texts = read_inputs(typed.operands.front());

@@ -34,7 +34,8 @@ bool read_path_rules(const std::vector<std::string>& texts, std::optional<double
 tl::expected<void, Exit> read_bpmn_files(const std::vector<std::string>& paths, std::vector<SourceFile>& files) {
   for (const std::string& path : paths) {
     auto text = read_text(path, most_bpmn_bytes);
-    if (text && text->size() > most_bpmn_bytes) text = fail(Place{path, 0, 0}, "the file has more than 32 MiB; no BPMN process is so large");
+    if (text && text->size() > most_bpmn_bytes)
+      text = fail(Place{path, 0, 0}, "the file is larger than 32 MiB, which is too large for a BPMN process");
     if (!text) {
       log_errors(text.error());
       return tl::unexpected(Exit::input_or_output);
@@ -49,7 +50,7 @@ tl::expected<void, Exit> read_bpmn_files(const std::vector<std::string>& paths, 
 tl::expected<void, Exit> count_bpmn(Business& business, std::vector<SourceFile>& files) {
   if (business.bpmn.empty()) {
     if (business.branches.empty() && business.repeats.empty() && business.process_name.empty()) return {};
-    log_error("--process, --branch and --repeat describe a BPMN file: add --bpmn FILE");
+    log_error("--process, --branch and --repeat need a BPMN file. Add --bpmn FILE");
     return tl::unexpected(Exit::usage);
   }
   ProcessRules rules{.process = business.process_name};

@@ -64,7 +64,8 @@ class EarlierFiles {
 
  private:
   std::string lacks(const std::string& path) const {
-    return fmt::format("git has no {} in {}. If that file is generated, generate it for both revisions and give two scenarios instead of --base", path, revision_);
+    return fmt::format("git cannot find {} in {}. If that file is generated, generate it for both revisions and give two scenarios instead of --base",
+                       path, revision_);
   }
 
   GitRevision git_;
@@ -130,8 +131,9 @@ tl::expected<BaseSide, Refusal> load_base_side(const Arguments& arguments, const
     auto from = earlier_from(head, settings, *files);
     if (!from) return refused_by_git(from.error());
     if (!*from)
-      return BaseSide{std::nullopt, name, {fmt::format("{} is new: {} has nothing to compare it with.", operand, revision)}, true, adopted_files(head, *files)};
-    files->note(fmt::format("{} is new, so the first side is this scenario with the files of {}.", operand, revision));
+      return BaseSide{
+          std::nullopt, name, {fmt::format("{} is new, so there is nothing in {} to compare it with.", operand, revision)}, true, adopted_files(head, *files)};
+    files->note(fmt::format("{} is new, so the baseline is this scenario with the files from {}.", operand, revision));
     settings.push_back(std::move(**from));
   }
   Inputs inputs{.scenario = earlier->value_or(head.scenario), .means_data = head.means_data};

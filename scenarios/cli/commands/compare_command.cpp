@@ -42,7 +42,8 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
   std::vector<Contender>& all = compared.all;
   std::error_code ignored;
   if (all.front().is_stored || !std::filesystem::is_regular_file(arguments.operands.front(), ignored)) {
-    log_error("--base needs a scenario or a file of a deployment in a git repository, not a result, a built-in scenario or standard input");
+    log_error(
+        "--base needs a scenario or a deployment file in a git repository. It does not work with a result, a built-in scenario or standard input");
     return Exit::usage;
   }
   auto base = load_base_side(arguments, all.front().inputs(), compared.files.empty() ? ClusterFiles{{arguments.operands.front()}} : compared.files.front());
@@ -144,13 +145,13 @@ OtherVersions align_versions(std::vector<Contender>& all, const Arguments& argum
     if (!is_foreign(one) || (keeps_figures && !build.empty())) continue;
     const std::string written = one.side.operand + " was written by " + version_said(one.provenance);
     if (keeps_figures || !one.source) {
-      said.mixed.push_back(written + (one.source ? "." : " and has no complete scenario to answer again.") +
-                           " Differences may come from the versions: write it again with this one, as an .h5 file.");
+      said.mixed.push_back(written + (one.source ? "." : " and does not contain a complete scenario to evaluate again.") +
+                           " Differences may be caused by the versions. Write it again with this version, as an .h5 file.");
       continue;
     }
     if (auto changed = one.source->with(effort)) one.source = std::move(*changed);
     one.is_stored = false;
-    said.answered_again.push_back(written + ", so its scenario was answered again by this version.");
+    said.answered_again.push_back(written + ", so its scenario was evaluated again with this version.");
   }
   return said;
 }
@@ -174,7 +175,7 @@ Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
   for (Contender& one : all) {
     one.is_stored = false;
     if (one.source || one.outlined) continue;
-    log_error("--policy needs the scenario, which " + one.side.operand + " does not hold: give the scenario, or a result as an .h5 file");
+    log_error("--policy needs the scenario, which " + one.side.operand + " does not contain. Give the scenario, or a result as an .h5 file");
     return Exit::usage;
   }
   return Exit::fine;
@@ -187,8 +188,8 @@ std::string hint_at_policy(const std::vector<Contender>& all, const Gated& gated
   const Gated by_policy = gate(all.front().side, all.back().side, safety);
   if (analysis::worst(by_policy.gates) != analysis::Verdict::passed) return {};
   if (by_policy.may_matter > 0 || !by_policy.uncertain.empty())
-    return "No check of --policy safety fails, but it can judge only a part of this change.";
-  return "The installation is no less safe: --policy safety, which asks only that, passes this change.";
+    return "This change passes all checks of --policy safety, but they cover only part of it.";
+  return "The installation is no less safe, so this change passes --policy safety, which checks nothing else.";
 }
 
 analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, const Arguments& arguments) {
@@ -252,7 +253,7 @@ std::vector<FileChange> changes_of_new_cluster(const Compared& compared, const G
   std::vector<FileChange> changes;
   if (have_files(source, source) && makes_default_checks(rules)) changes = dangerous_settings(source);
   for (const std::string& path : compared.adopted)
-    changes.push_back(change_of_file(path, "adopted", FileChange::Status::may_matter, "a new file names it, so the cluster may not be new"));
+    changes.push_back(change_of_file(path, "adopted", FileChange::Status::may_matter, "a new file refers to it, so the cluster may not be new"));
   return changes;
 }
 
@@ -330,10 +331,10 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   book = book_of(all, gated, arguments);
   if (is_new && adopted.empty() && gated.confirmed == 0 && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
     book.answer.title = std::string(std::ranges::count(notes, repaired_note) > 0 ? "Passed: the cluster is repaired" : "Passed: the cluster is new") +
-                        (rules.enforces ? ", and nothing rules its design out." : ", and only --enforce judges its design.");
+                        (rules.enforces ? ", and its design is not ruled out." : ". Use --enforce to check its design.");
   if (arguments.out.empty()) book.brief.next.emplace_back("Charts: -o compared.html");
   if (!arguments.gate && arguments.operands.size() > 1 && std::ranges::none_of(all, &Contender::is_stored) && others.answered_again.empty())
-    book.brief.next.push_back("A film: " + command_line("incident", arguments.operands[0], arguments.operands[1], arguments.settings) +
+    book.brief.next.push_back("Animated replay: " + command_line("incident", arguments.operands[0], arguments.operands[1], arguments.settings) +
                               " -o film.html");
   name_versions(others, all, book);
   add_sentences(notes, book);

@@ -29,7 +29,7 @@ GateRules rules_of(const Arguments& arguments);
 // Whether the gate compares the settings of files that the model cannot express. Otherwise they are an error.
 bool compares_outlines(const Arguments& arguments);
 
-inline constexpr const char* repaired_note = "Its earlier files have errors, so it is judged as a new cluster.";
+inline constexpr const char* repaired_note = "Its earlier files contain errors, so it is treated as a new cluster.";
 
 // Each step logs its errors.
 Exit load_sides(const Arguments& arguments, Compared& compared);

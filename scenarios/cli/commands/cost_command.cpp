@@ -47,7 +47,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   for (analysis::Alarm& alarm : obstacles_of(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
   for (analysis::Alarm& alarm : unpinned_alarms(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
   for (analysis::Alarm& alarm : self_defeating_alarms(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
-  if (!priced.missing.empty()) answer.alarms.push_back("The total is a lower bound: there is no price for " + listed(priced.missing) + ".");
+  if (!priced.missing.empty()) answer.alarms.push_back("The total is a lower bound, because there is no price for " + listed(priced.missing) + ".");
   struct Part {
     std::int64_t micros = 0;
     analysis::AnswerLine line;
@@ -63,7 +63,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     }
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
-    const std::string more = items == 1 ? "" : "; and " + std::to_string(items - 1) + (items == 2 ? " more item" : " more items");
+    const std::string more = items == 1 ? "" : ", and " + std::to_string(items - 1) + (items == 2 ? " more item" : " more items");
     std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
     line.append(": ").append(largest->what).append(more);
     parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
@@ -71,20 +71,20 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });
   for (Part& part : parts) answer.lines.push_back(std::move(part.line));
   if (!priced.left_out.empty()) answer.lines.push_back({.figure = "Not included", .words = listed(priced.left_out)});
-  if (priced.approximate) answer.lines.push_back({.figure = "Approximate", .words = "some prices are those of the nearest region that has one"});
+  if (priced.approximate) answer.lines.push_back({.figure = "Approximate", .words = "some prices are taken from the nearest region that has them"});
   const auto assumes_ratio = [](const Cluster& cluster) { return cluster.is_ratio_assumed; };
   if (priced.replication_micros > 0 && !scenario.costs.traffic.log && std::any_of(scenario.clusters.begin(), scenario.clusters.end(), assumes_ratio))
-    answer.lines.push_back({.figure = "Assumed", .words = "the compression ratio; set compressionRatio to your own"});
+    answer.lines.push_back({.figure = "Assumed", .words = "the compression ratio (set compressionRatio to use your own)"});
   if (auto dates = dates_of_prices(bill)) {
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
-      *dates += "; " + std::to_string(old) + (old == 1 ? " source is" : " sources are") + " older than half a year";
+      *dates += "; " + std::to_string(old) + (old == 1 ? " source is" : " sources are") + " more than six months old";
     answer.lines.push_back({.figure = "Prices", .words = std::move(*dates)});
   }
   if (priced.compression_saves_micros > 0)
     answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency + ": " +
                           command_line("cost", operand) + " --set " + scenario.clusters.front().path + ".compression=gzip");
   if (scenario.costs.purchase == cost::Purchase::on_demand)
-    answer.next.push_back("With machines reserved for a year: " + command_line("cost", operand) + " --set costs.purchase=reserved-1y");
+    answer.next.push_back("With one-year reserved instances: " + command_line("cost", operand) + " --set costs.purchase=reserved-1y");
   answer.next.emplace_back("All items and their sources: --full");
   return answer;
 }
@@ -128,7 +128,7 @@ Exit cost(const Arguments& arguments) {
   book.headline.push_back("exact arithmetic; " + provenance_of(bill) + "; a month is 730 hours; price catalogue " + scenario.prices->name);
   for (const cost::Exchange& rate : cost::used_exchanges(bill))
     book.headline.push_back("1 " + rate.from + " = " + cost::decimal(rate.rate.millionths, 2) + ' ' + rate.to + " on " + cost::text(rate.date) +
-                            ", by " + rate.source);
+                            ", according to " + rate.source);
   book.sheets = bill_sheets(bill);
   book = reworded(std::move(book), table_words_of(scenario));
   const auto written = out->write([&](Format format) { return bill_text(book, format); });

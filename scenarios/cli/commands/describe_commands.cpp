@@ -231,7 +231,7 @@ Exit list(const Arguments& arguments) {
     const std::vector<std::string> kinds{"scenarios", "sweeps", "profiles", "faults", "distances", "disks", "prices", "clients"};
     const std::string& wanted = arguments.operands.front();
     if (std::find(kinds.begin(), kinds.end(), wanted) == kinds.end()) {
-      log_error("nothing to list is called " + shown(wanted) + suggest(wanted, kinds));
+      log_error("there is no list called " + shown(wanted) + suggest(wanted, kinds));
       return Exit::usage;
     }
     std::erase_if(rows, [&](const auto& row) { return row.front() != wanted; });

@@ -61,7 +61,7 @@ CheckedFile with_outcome(CheckedFile file, const Result<T>& read, std::string_vi
 // "27 points" or "27 points, of which 'where' leaves 18". In a sweep of up to 1,000 points, every point is checked; the error lists invalid ones.
 tl::expected<std::string, std::string> valid_points(const Space& space, const std::vector<SourceFile>& texts) {
   constexpr std::uint64_t most_tried = 1000, most_said = 3;
-  std::string points = std::to_string(space.points()) + (space.points() == 1 ? " point" : " points");
+  std::string points = std::to_string(space.points()) + (space.points() == 1 ? " design" : " designs");
   if (space.points() > most_tried) return points;
   std::uint64_t left = 0, wrong = 0;
   std::string what;
@@ -70,9 +70,9 @@ tl::expected<std::string, std::string> valid_points(const Space& space, const st
     if (!scenario && ++wrong <= most_said) what += render(scenario.error(), texts);
     if (scenario && *scenario) ++left;
   }
-  if (wrong > most_said) what += "nines: error: and " + std::to_string(wrong - most_said) + " more points cannot be\n";
+  if (wrong > most_said) what += "nines: error: and " + std::to_string(wrong - most_said) + " more designs are invalid\n";
   if (wrong > 0) return tl::unexpected<std::string>(what);
-  return left == space.points() ? points : points + ", of which 'where' leaves " + std::to_string(left);
+  return left == space.points() ? points : points + ", of which 'where' keeps " + std::to_string(left);
 }
 
 CheckedFile checked_sweep(const std::string& operand, const std::vector<Setting>& settings) {
@@ -130,7 +130,7 @@ CheckedFile checked_hdf5(const std::string& operand) {
   if (stored->kind == Kind::incident) return file_of_kind("the result of an incident", "report", operand);
   if (stored->kind == Kind::run)
     return with_outcome(file_of_kind("the result of a run", "report", operand), analysis::read_run(operand), {}, Exit::input_or_output);
-  return with_outcome(file_of_kind("the result of a sweep or an advice", "report", operand), analysis::stream_sweep(operand), {}, Exit::input_or_output);
+  return with_outcome(file_of_kind("the result of a sweep or of nines advise", "report", operand), analysis::stream_sweep(operand), {}, Exit::input_or_output);
 }
 
 // The operand is the folder of a journal, or one of its files.
@@ -142,7 +142,7 @@ CheckedFile checked_journal(const std::filesystem::path& path) {
   if (!journal) return with_outcome(std::move(file), journal, {}, Exit::input_or_output);
   if (is_identity_of_batch(journal->identities().front())) file.kind = "the journal of a batch";
   const auto is_work = [](const Journal::Entry& entry) { return entry.unit.points > 0; };
-  file.size = analysis::counted(static_cast<std::uint64_t>(std::ranges::count_if(journal->entries(), is_work)), "finished units");
+  file.size = analysis::counted(static_cast<std::uint64_t>(std::ranges::count_if(journal->entries(), is_work)), "finished work items");
   for (const std::string& damage : journal->damage()) file.warnings += rendered_for_validate({{Place{}, damage}}, {}, "warning");
   return file;
 }
@@ -152,12 +152,13 @@ std::optional<CheckedFile> checked_answer(const std::string& operand, const std:
   if (!text.starts_with('{') || text.find("\"tool\"") == std::string::npos) return std::nullopt;
   const auto json = nlohmann::json::parse(text, nullptr, false);
   if (json.is_discarded() && text.find(R"("tool": "nines")") != std::string::npos)
-    return CheckedFile{.kind = "an answer in JSON",
-                       .refusal = Refusal{Exit::input_or_output, rendered_for_validate({{Place{operand, 0, 0}, "the answer is cut off or damaged"}}, {})}};
+    return CheckedFile{.kind = "a result in JSON",
+                       .refusal = Refusal{Exit::input_or_output, rendered_for_validate({{Place{operand, 0, 0}, "the result is truncated or damaged"}}, {})}};
   if (!json.is_object() || !json.contains("tool") || json["tool"] != "nines") return std::nullopt;
-  if (json.contains("availability") && json.contains("price")) return file_of_kind("the answer of a comparison", "report", operand);
-  if (!json.contains("fingerprint") || !json.contains("metrics")) return CheckedFile{.kind = "an answer for other programs; no command reads it"};
-  const CheckedFile file = file_of_kind("the answer of a run", "report", operand);
+  if (json.contains("availability") && json.contains("price")) return file_of_kind("the result of a comparison", "report", operand);
+  if (!json.contains("fingerprint") || !json.contains("metrics"))
+    return CheckedFile{.kind = "a result for other tools, which no nines command reads"};
+  const CheckedFile file = file_of_kind("the JSON result of a run", "report", operand);
   return can_be_read_again(operand) ? with_outcome(file, read_result(operand, embedded_catalogs()), {}, Exit::input_or_output) : file;
 }
 
@@ -239,8 +240,7 @@ CheckedFile checked_text(const std::string& operand, const SourceFile& source, c
   if (kind == FileKind::sweep && can_be_read_again(operand)) return checked_sweep(operand, settings);
   const CheckedFile file = kind == FileKind::incident ? file_of_kind("an incident", "incident", operand) : file_of_kind("a scenario", "run", operand);
   CheckedFile checked = checked_scenario(file, operand, source.text, settings);
-  if (checked.refusal && form != Form::nines)
-    return {.kind = "no kind of file that nines knows; it was read as a scenario", .refusal = checked.refusal};
+  if (checked.refusal && form != Form::nines) return {.kind = "an unknown kind of file, read as a scenario", .refusal = checked.refusal};
   return checked;
 }
 
@@ -280,7 +280,7 @@ CheckedDesign check_design(const Scenario& scenario) {
     if (const double load = demand_of(scenario.clusters[c]);
         load > 0 && evaluation.capacity(c) < load && !analysis::has_conditional_capacity(alarms, scenario.clusters[c].name))
       alarms.push_back({analysis::Alarm::Kind::too_small, scenario.clusters[c].name,
-                        fmt::format("The cluster is too small: it carries {} of {}.", said(evaluation.capacity(c), c), said(load, c))});
+                        fmt::format("The cluster is too small, and sustains only {} of the required {}.", said(evaluation.capacity(c), c), said(load, c))});
   std::vector<analysis::Expectation> judged = evaluation.check(lines);
   std::erase_if(judged, [](const analysis::Expectation& line) { return line.verdict == analysis::Verdict::undecided; });
   const analysis::DesignVerdict verdict = analysis::verdict_of(judged, alarms);
@@ -296,10 +296,11 @@ CheckedDesign check_design(const Scenario& scenario) {
     design.words = verdict.kind == missed ? "misses a requirement" : verdict.kind == unsupported ? "is not supported" : "cannot work";
   } else if (open > 0) {
     design.key = "met_so_far";
-    if (!judged.empty()) design.words = fmt::format("meets {} of {} requirements; a run judges the rest", judged.size(), scenario.expect.size());
+    if (!judged.empty())
+      design.words = fmt::format("meets {} of {} requirements (use nines run to check the rest)", judged.size(), scenario.expect.size());
   } else if (!judged.empty()) {
     const std::vector<std::string> left_out = left_out_said(known_scope(scenario).left_out);
-    design.words = left_out.empty() ? "meets every requirement" : "meets every requirement in the part that is judged";
+    design.words = left_out.empty() ? "meets every requirement" : "meets every requirement in the part that is checked";
     design.flaws.insert(design.flaws.begin(), left_out.begin(), left_out.end());
   }
   return design;

@@ -28,7 +28,7 @@ bool read_choice(const std::string& word, const char* option, E& out) {
     out = value;
     return true;
   }
-  log_error(std::string("--") + option + " does not know " + shown(word) + did_you_mean(word, Enum<E>::names()));
+  log_error(std::string("--") + option + " does not accept " + shown(word) + did_you_mean(word, Enum<E>::names()));
   return false;
 }
 
@@ -39,11 +39,11 @@ bool read_kind_of_faults(const Arguments& arguments, FitRequest& request) {
   if (!read_choice(options.scope, "scope", scope) || !read_choice(options.effect, "effect", request.effect)) return false;
   if (arguments.has_typed("scope")) request.scope = scope;
   if (traits(request.effect).slows) {
-    log_error("--effect " + options.effect + " needs values that a log of outages does not contain: how slow, or how lossy");
+    log_error("--effect " + options.effect + " needs values that an outage log does not contain, such as the delay or the packet loss");
     return false;
   }
   const char* why = misplaced(request.effect, scope);
-  if (why != nullptr) log_error(std::string("--effect and --scope do not fit together: ") + why);
+  if (why != nullptr) log_error(std::string("--effect and --scope are incompatible: ") + why);
   return why == nullptr;
 }
 
@@ -68,7 +68,7 @@ tl::expected<std::vector<failure::Mode>, Exit> catalog_modes(const std::string& 
     if (catalog.name == name) return catalog.modes;
     known.push_back(catalog.name);
   }
-  log_error("--catalog does not know " + shown(name) + did_you_mean(name, known));
+  log_error("--catalog does not accept " + shown(name) + did_you_mean(name, known));
   return tl::unexpected(Exit::usage);
 }
 
@@ -82,7 +82,7 @@ Result<IncidentLog> read_log_to_fit(const std::string& text, const std::string& 
   const char* const if_quiet = ". If nothing failed in that time, add --update";
   if (log_text(text).find_first_not_of(" \t\n") == std::string::npos) {
     if (options.update) return IncidentLog{.file = path};
-    return fail(Place{path, 0, 0}, std::string("an empty file; expected a line of column names") + if_quiet);
+    return fail(Place{path, 0, 0}, std::string("the file is empty, but a header line with column names is expected") + if_quiet);
   }
   auto log = read_log(text, path, options.columns, SettingStyle::option, stated);
   if (!log) return log;
@@ -94,7 +94,8 @@ Result<IncidentLog> read_log_to_fit(const std::string& text, const std::string& 
   const bool could_name_causes = log->form == LogForm::table && log->subject == IncidentLog::Subject::elements && !log->records.empty();
   if (could_name_causes && options.columns.cause.empty() && std::none_of(log->records.begin(), log->records.end(), has_cause))
     log->warnings.push_back(
-        {Place{path, 0, 0}, "the log names no causes, so its outages get the name 'outage'; if a column has them: --column cause=NAME"});
+        {Place{path, 0, 0},
+         "the log has no causes, so all its outages are named 'outage'. If a column contains the causes, use --column cause=NAME"});
   return log;
 }
 
@@ -104,7 +105,8 @@ std::string errors_of_log(const Errors& errors, const std::string& path, const s
   const bool has_settings = text.find(": ") != std::string::npos || text.find('=') != std::string::npos;
   if (is_log(saved) || columns.start != IncidentColumns().start || lowered(path).ends_with(".csv")) return render(errors, text);
   if (begins_like_json(text) || !has_settings) return render(errors, std::string_view());
-  return render({{errors.front().place, "this is no known kind of log; if it is a table, name its column of times: --column start=NAME"}}, std::string_view());
+  return render({{errors.front().place, "the format of this log is not recognised. If it is a table, name its time column with --column start=NAME"}},
+                std::string_view());
 }
 
 }  // namespace
@@ -149,8 +151,8 @@ Exit fit(const Arguments& arguments) {
   const auto log = read_log_to_fit(*text, path, options, request.coverage);
   if (!log) return refuse(log.error());
   if (const LogCoverage coverage = coverage_of(*log, request.coverage); !coverage.elements || !coverage.window) {
-    log_error(coverage.elements ? "rates need the length of the log, including the time without faults: --window TIME"
-                                : "rates need the number of elements and the length of the log: --elements N --window TIME");
+    log_error(coverage.elements ? "failure rates need the period that the log covers, including the time without faults. Add --window TIME"
+                                : "failure rates need the number of elements and the period that the log covers. Add --elements N --window TIME");
     return Exit::usage;
   }
   const auto fitted = fit_log(*log, request);

@@ -251,7 +251,7 @@ class FleetGate {
     if (all.empty() && before.value_or("").empty() && after.value_or("").empty()) return;
     if (!all.empty() && std::ranges::all_of(all, is_minor) && !arguments_.gates.counts_all_changes)
       return answer_.add_stray_file(path, action, FileChange::Status::minor, std::ranges::max(all, {}, &FileChange::status).reason);
-    answer_.add_stray_file(path, action, FileChange::Status::may_matter, "to have it compared, name it under 'from:' in the scenario of its cluster");
+    answer_.add_stray_file(path, action, FileChange::Status::may_matter, "to compare it, list it under 'from:' in the scenario of its cluster");
   }
 
   Exit add_loaded(const ClusterFiles& now, const Arguments& alone, Compared& compared) {
@@ -309,11 +309,11 @@ bool is_fleet(const Arguments& arguments) {
 
 Exit gate_fleet(const Arguments& arguments) {
   if (writes(arguments, Format::html) || writes(arguments, Format::csv) || arguments.format == Format::csv) {
-    log_error("a page or CSV compares one cluster; for several, use text, Markdown, JSON, JUnit or --format github");
+    log_error("HTML and CSV can compare only one cluster. For several clusters, use text, Markdown, JSON, JUnit or --format github");
     return Exit::usage;
   }
   if (const std::string input = replaced_input(arguments); !input.empty()) {
-    log_error("--out would replace " + shown(input) + ", which this command reads: name another file");
+    log_error("--out would overwrite " + shown(input) + ", which this command reads. Choose another file");
     return Exit::usage;
   }
   const auto changes = AnswerWriter::probe(arguments).and_then([&](const AnswerWriter&) { return FleetChanges::of(arguments); });
@@ -330,7 +330,7 @@ Exit gate_fleet(const Arguments& arguments) {
   if (compares_outlines(arguments)) fleet.add_outlined_clusters(found);
   fleet.add_other_files();
   if (fleet.answer().is_empty()) {
-    log_error("no cluster was found: give a folder with scenarios, or with files that 'nines import' reads");
+    log_error("no cluster was found. Give a folder with scenarios, or with files that 'nines import' can read");
     return Exit::input_or_output;
   }
   Compared whole;

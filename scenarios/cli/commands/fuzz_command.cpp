@@ -74,10 +74,11 @@ double per_second(const fuzz::Report& report) {
 
 std::string as_table(const fuzz::Report& report) {
   const fuzz::Coverage& c = report.coverage;
-  std::string out = fmt::format("{} seeds, {} protocol events, {:.2f} million a second; {} elections, {} entries committed, {} histories undecided\n",
-                                c.seeds, c.events, per_second(report) / 1e6, c.elections, c.committed, c.undecided);
-  out += "\nDone to the clusters\n" + in_columns(fault_rows(c)) + "  never: " + never_seen(fault_rows(c)) + '\n';
-  out += "\nTurns of the protocol\n" + in_columns(turn_rows(c)) + "  never: " + never_seen(turn_rows(c)) + '\n';
+  std::string out =
+      fmt::format("{} seeds, {} protocol events, {:.2f} million per second; {} elections, {} entries committed, {} histories undecided\n", c.seeds,
+                  c.events, per_second(report) / 1e6, c.elections, c.committed, c.undecided);
+  out += "\nInjected faults\n" + in_columns(fault_rows(c)) + "  never: " + never_seen(fault_rows(c)) + '\n';
+  out += "\nProtocol transitions\n" + in_columns(turn_rows(c)) + "  never: " + never_seen(turn_rows(c)) + '\n';
   return out;
 }
 
@@ -108,12 +109,13 @@ std::string fuzz_progress(const fuzz::Coverage& c, Seconds elapsed) {
 
 void print_finding(const fuzz::Report& report, const fuzz::Plan& plan, const Arguments& arguments) {
   log_error("seed " + std::to_string(report.seed) + ": " + report.finding->property + ": " + report.finding->what);
-  log_error("  to repeat it: " + to_repeat(arguments, report.seed));
+  log_error("  to reproduce it: " + to_repeat(arguments, report.seed));
   if (arguments.quiet) return;
   const auto began = std::chrono::steady_clock::now();
   const auto stop = [&] { return stop_asked() || std::chrono::steady_clock::now() - began > shrinking_time; };
   const fuzz::Plan small = fuzz::shrink(plan, *report.finding, shrinking_runs, stop);
-  log_plain(fmt::format("\n{}\n{} of {} actions are enough:\n{}", plan.text, small.actions.size(), plan.actions.size(), fuzz::story_of(small, story_lines)));
+  log_plain(fmt::format("\n{}\n{} of {} actions are enough to reproduce it:\n{}", plan.text, small.actions.size(), plan.actions.size(),
+                        fuzz::story_of(small, story_lines)));
 }
 
 }  // namespace

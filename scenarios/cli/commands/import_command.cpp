@@ -77,10 +77,10 @@ Result<void> set_load(Deployment& deployment, const ImportOptions& options, cons
   const bool counts_appends = std::any_of(deployment.settings.begin(), deployment.settings.end(), is_load);
   const std::optional<StatedLoad>& load = options.load;
   if (counts_appends && (options.tasks || (load && load->counts_tasks)))
-    return fail(Place{}, "only process instances have tasks, and the load of this cluster counts log entries");
+    return fail(Place{}, "only process instances have tasks, but this cluster's load is measured in log entries");
   if (!load) return {};
   if (load->counts_bytes) {
-    if (!counts_appends) return fail(Place{}, "the load of this cluster counts process instances, not bytes; give it as in 200/s");
+    if (!counts_appends) return fail(Place{}, "this cluster's load is measured in process instances, not bytes. Give a rate such as 200/s");
     set_key(deployment, "cluster.load", {fmt::format("{{throughput: {}}}", load->text()), "--load"});
     return {};
   }
@@ -141,7 +141,7 @@ Exit import_deployment(const Arguments& arguments) {
   const std::string& text = imported->text;
   const auto scenario = read_scenario(text, "imported.yaml", catalogs);
   if (!scenario) {
-    log_error("this is a bug of nines, please report it: the imported scenario is invalid");
+    log_error("this is a bug in nines, please report it: the imported scenario is invalid");
     log_plain(render(scenario.error(), text));
     return Exit::internal_error;
   }

@@ -28,7 +28,8 @@ std::optional<Incident> chosen(const Scenario& scenario, const IncidentOptions& 
     if (options.name.empty() || incident.name == options.name) return incident;
   std::string known;
   for (const Incident& incident : scenario.incidents) known += (known.empty() ? "" : ", ") + incident.name;
-  log_error("the scenario has no incident " + shown(options.name) + "; " + (known.empty() ? "without --incident, a zone is lost" : "there are " + known));
+  log_error("the scenario has no incident " + shown(options.name) + ". " +
+            (known.empty() ? "Without --incident, nines simulates the loss of a zone" : "Its incidents are " + known));
   return std::nullopt;
 }
 

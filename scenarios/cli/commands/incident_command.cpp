@@ -60,7 +60,7 @@ Exit complete_incident(const Arguments& arguments, Loaded& loaded, Incident& inc
     }
   }
   if (!has_load(incident)) {
-    log_error("an incident needs a load: add --rate 100/s or --clients 200, or 'load' in the scenario " + shown(arguments.operands.front()));
+    log_error("an incident needs a load. Add --rate 100/s or --clients 200, or set 'load' in the scenario " + shown(arguments.operands.front()));
     return Exit::scenario_invalid;
   }
   if (scales(incident.member_steps)) loaded.scenario = with_room_for(incident.member_steps, loaded.scenario);
@@ -71,7 +71,7 @@ tl::expected<Played, Exit> play_or_log(const Scenario& scenario, const Incident&
   auto played = play(scenario, incident, scenario.simulation.seed, [] { return stop_asked(); });
   if (played) return std::move(*played);
   const bool is_too_much = played.error().cause == NotPlayed::Cause::too_much;
-  log_error(is_too_much ? played.error().why : "interrupted: nothing is written");
+  log_error(is_too_much ? played.error().why : "interrupted, so nothing was written");
   return tl::unexpected<Exit>(is_too_much ? Exit::scenario_invalid : Exit::interrupted);
 }
 
@@ -101,7 +101,7 @@ tl::expected<std::vector<IncidentSide>, Exit> sides_of_incident(const Arguments&
   std::vector<IncidentSide> sides;
   for (const std::string& operand : arguments.operands) {
     if (analysis::is_hdf5(operand)) {
-      log_error(shown(operand) + " is a result; to play two designs, give their scenarios");
+      log_error(shown(operand) + " is a result file. To simulate an incident for two designs, give their scenarios");
       return tl::unexpected<Exit>(Exit::usage);
     }
     Arguments alone = arguments;
@@ -114,15 +114,15 @@ tl::expected<std::vector<IncidentSide>, Exit> sides_of_incident(const Arguments&
   for (IncidentSide& side : sides) {
     auto incident = chosen_incident(side.loaded.scenario, side.loaded.source->catalogs(), options);
     if (!incident) {
-      log_error("both designs must get the same fault, and this one does not apply to " + shown(side.arguments.operands.front()) +
-                "; --fault stop --on leader/zone applies to any design");
+      log_error("both designs need the same fault, but this one does not apply to " + shown(side.arguments.operands.front()) +
+                ". For a fault that applies to any design, use --fault stop --on leader/zone");
       return tl::unexpected<Exit>(Exit::usage);
     }
     side.incident = std::move(*incident);
     if (const Exit exit = complete_incident(side.arguments, side.loaded, side.incident); exit != Exit::fine) return tl::unexpected<Exit>(exit);
   }
   if (!options.name.empty() && !have_same_faults(sides[0].incident, sides[1].incident)) {
-    log_error("the two designs have different scripts for the incident " + shown(options.name) + "; make them equal, or use --fault");
+    log_error("the two designs have different scripts for the incident " + shown(options.name) + ". Make them identical, or use --fault");
     return tl::unexpected<Exit>(Exit::usage);
   }
   sides[0].incident.length = sides[1].incident.length = std::max(sides[0].incident.length, sides[1].incident.length);
@@ -160,7 +160,7 @@ Exit incident_of_two(const Arguments& arguments) {
   const auto written = out->write(text_in);
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
-  if (format == Format::table && !writes(arguments, Format::html)) book.answer.next = {"As a film: -o film.html"};
+  if (format == Format::table && !writes(arguments, Format::html)) book.answer.next = {"Animated replay: -o film.html"};
   const Exit printed = format == Format::table ? print(book, arguments) : print(text_in(format));
   return written ? printed : Exit::input_or_output;
 }
@@ -204,7 +204,7 @@ Exit incident(const Arguments& arguments) {
     analysis::Book book = book_of(*played, scenario, Readers::people);
     book.answer.next = {"How often this happens: " + command_line("run", arguments.operands.front())};
     if (!arguments.full) book.answer.next.emplace_back("Second by second: --full");
-    if (!writes(arguments, Format::html)) book.answer.next.emplace_back("As a film: -o film.html");
+    if (!writes(arguments, Format::html)) book.answer.next.emplace_back("Animated replay: -o film.html");
     printed = print(book, arguments);
   } else {
     printed = print(text_of(*played, scenario, format));

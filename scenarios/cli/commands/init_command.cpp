@@ -37,11 +37,11 @@ tl::expected<std::string, Exit> built_in_catalog(const Arguments& arguments) {
     if (is_catalog_path(file.name) && can_be_replaced && find(stem + ".csv") == files.end()) known.push_back(stem);
   }
   if (name.starts_with("prices/") && find(name + ".csv") != files.end())
-    log_error("the prices of a cloud are large tables and cannot be copied. Start from prices/hetzner, or give a node pool its own 'price'");
+    log_error("a cloud provider's price tables are too large to copy. Start from prices/hetzner, or give a node pool its own 'price'");
   else if (std::find(known.begin(), known.end(), name) == known.end())
     log_error("no built-in catalogue is called " + shown(name) + suggest(name, known));
   else if (describes_cluster(arguments) || !is_catalog_path(arguments.out))
-    log_error("a catalogue is copied as it is, to a file that ends in .yaml: nines init " + name + " -o ours.yaml");
+    log_error("a catalogue can only be copied unchanged, to a file that ends in .yaml. For example: nines init " + name + " -o ours.yaml");
   else
     return find(name + ".yaml")->text;
   return tl::unexpected(Exit::usage);
@@ -52,7 +52,7 @@ tl::expected<std::string, Exit> built_in_text(const Arguments& arguments) {
   const std::string& name = arguments.operands.front();
   const auto known = library_file(name);
   if (known && !describes_cluster(arguments)) return known->text;
-  log_error(known ? "a built-in scenario is copied as it is: leave out " + shown(name) + " or the options that describe a cluster"
+  log_error(known ? "a built-in scenario can only be copied unchanged. Leave out either " + shown(name) + " or the options that describe a cluster"
                   : "with -o, the argument names a built-in scenario to copy, and there is none called " + shown(name) + suggest(name, library_names()));
   return tl::unexpected(Exit::usage);
 }
@@ -78,7 +78,7 @@ tl::expected<std::string, Exit> text_for(const Arguments& arguments) {
   }
   const Advice advice = (*adviser)->advise(Adviser::Detail::choice);
   if (!advice.choice) {
-    log_error("no cluster carries this load: divide it among several clusters");
+    log_error("no single cluster can sustain this load. Split it across several clusters");
     return tl::unexpected(Exit::usage);
   }
   if (!arguments.quiet)
@@ -102,7 +102,7 @@ Exit init(const Arguments& arguments) {
   const std::string path = arguments.operands.empty() || is_copy ? arguments.out : arguments.operands.front();
   std::error_code ignored;
   if (!path.empty() && std::filesystem::exists(path, ignored)) {
-    log_error("'" + path + "' already exists and is not overwritten");
+    log_error("'" + path + "' already exists, so it was not overwritten");
     return Exit::input_or_output;
   }
   const std::string name = is_copy ? arguments.operands.front() : "", kind = name.substr(0, name.find('/'));
@@ -110,7 +110,7 @@ Exit init(const Arguments& arguments) {
   const auto text = is_catalog ? built_in_catalog(arguments) : is_copy ? built_in_text(arguments) : text_for(arguments);
   if (!text) return text.error();
   if (!arguments.helm.empty() && !path.empty() && (is_same_file(path, arguments.helm) || is_same_file(path, scenario_next_to(arguments.helm)))) {
-    log_error("--helm would replace the scenario " + shown(path) + ": name another file");
+    log_error("--helm would overwrite the scenario " + shown(path) + ". Choose another file");
     return Exit::input_or_output;
   }
   if (const Exit written = write_values_of(*text, arguments); written != Exit::fine) return written;
@@ -124,7 +124,7 @@ Exit init(const Arguments& arguments) {
                 " -o mine.yaml");
   const std::string key = kind == "prices" || kind == "faults" || kind == "distances" ? kind : "files";
   const std::string next =
-      is_catalog ? "edit it, and name it in a scenario or with --set " + quoted("catalogs." + key + '=' + path) : "nines run " + quoted(path);
+      is_catalog ? "edit it, then refer to it in a scenario or with --set " + quoted("catalogs." + key + '=' + path) : "nines run " + quoted(path);
   if (!arguments.quiet) log_plain("Wrote " + path + ". Next: " + next + '\n');
   return Exit::fine;
 }

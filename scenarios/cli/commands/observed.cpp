@@ -95,17 +95,20 @@ Exit answer_drill(const Arguments& arguments, const Source& source, const Incide
   const DrillForecast forecast(source.scenario(), *drill);
   const Observation seen = observation_of(*log, drill->fault_s(), fault_at_s, {.clients = clients, .servers = forecast.servers_in_turn()});
   DrillAnswer answer = observed_drill(source, *drill, forecast, seen);
-  if (!writes(arguments, Format::html)) answer.book.answer.next = {"Both curves: -o drill.html"};
+  if (!writes(arguments, Format::html)) answer.book.answer.next = {"Chart of both curves: -o drill.html"};
   return show_agreement(arguments, answer.book, answer.agreement, drill_page(answer));
 }
 
 Exit answer_period(const Arguments& arguments, const Source& source) {
   const Scenario& scenario = source.scenario();
-  if (source.inputs().trace) return logged_as(Exit::usage, {{{}, "--observed needs a forecast, and this scenario replays a trace"}});
+  if (source.inputs().trace) return logged_as(Exit::usage, {{{}, "--observed needs a forecast, but this scenario replays a trace"}});
   const auto log = outage_log(arguments.observed.log, arguments.fit);
   if (!log) return log.error();
   const Duration window = arguments.fit.window.value_or(log->coverage.window.value_or(0s));
-  if (window <= 0s) return logged_as(Exit::usage, {{{}, "how long does the log cover, with the time without outages? Add --window, such as 92days"}});
+  if (window <= 0s)
+    return logged_as(
+        Exit::usage,
+        {{{}, "--observed needs the period that the log covers, including the time without outages. Add --window, for example --window 92days"}});
   const Duration shortest = arguments.observed.shortest.value_or(1min);
   const Result<PeriodOutages> seen = outages_in(*log, window, shortest);
   if (!seen) return logged_as(Exit::scenario_invalid, seen.error());
@@ -114,10 +117,12 @@ Exit answer_period(const Arguments& arguments, const Source& source) {
   const PeriodVerdict verdict = verdict_on(period.seen, period.simulated);
   analysis::Book book = book_of(period, verdict);
   if (log->elements.size() > 1)
-    book.answer.alarms.push_back(fmt::format("The log has {} services, and all count as this cluster. Choose one with --where.", log->elements.size()));
+    book.answer.alarms.push_back(
+        fmt::format("The log contains {} services, and all of them are counted as this cluster. Select one with --where.", log->elements.size()));
   const auto has_no_length = [](const IncidentRecord& record) { return record.end == record.start; };
   if (const auto rows = std::ranges::count_if(log->records, has_no_length); rows > 0 && shortest > 0s)
-    book.answer.alarms.push_back(fmt::format("Records that end when they start ({}) count as no outage. Give them times of day or a length.", rows));
+    book.answer.alarms.push_back(
+        fmt::format("Records with the same start and end ({}) are not counted as outages. Add a time of day or a duration to them.", rows));
   const bool names_element = log->subject == IncidentLog::Subject::elements;
   book.answer.next = {"Update the rates: " + updating_command(arguments, scenario, window) + (names_element ? " --scope cluster --elements 1" : "")};
   return show_agreement(arguments, book, verdict.agreement);

@@ -54,7 +54,7 @@ std::string list_of(const std::string& file, const std::vector<analysis::OutageR
   }
   const bool has_full_disks = std::any_of(outages.begin(), outages.end(), [](const analysis::OutageRow& row) { return row.is_full_disk; });
   std::string text =
-      file + " has " + analysis::counted(outages.size(), "outages") + ". The longest" + (has_full_disks ? ", without full disks" : "") + ":\n\n";
+      file + " has " + analysis::counted(outages.size(), "outages") + ". The longest" + (has_full_disks ? ", excluding full disks" : "") + ":\n\n";
   text += "  outage    lasts       " + padded("where", width) + "replication  begins\n";
   for (std::size_t i = 0; i < order.size(); ++i) {
     const analysis::OutageRow& one = outages[order[i]];
@@ -102,26 +102,26 @@ Exit replay(const Arguments& arguments) {
     log_error(what);
     return Exit::input_or_output;
   };
-  if (!analysis::is_hdf5(file)) return refuse(shown(file) + " is not a result file; write one with 'nines run SCENARIO -o answer.h5'");
+  if (!analysis::is_hdf5(file)) return refuse(shown(file) + " is not a result file. Write one with 'nines run SCENARIO -o answer.h5'");
   const auto run = analysis::read_run(file);
   const auto outages = run ? analysis::read_outages(file) : Result<std::vector<analysis::OutageRow>>(fail(run.error()));
   if (!outages) {
     log_errors(outages.error());
     return Exit::input_or_output;
   }
-  if (outages->empty()) return refuse(file + " has no outages: either none happened, or they were computed without a simulation");
+  if (outages->empty()) return refuse(file + " has no outages. Either none happened, or the result was computed analytically");
   const std::string of_full_disks =
-      "no replica notices a full disk, so there is nothing to replay; see 'nines explain SCENARIO --section export_stops'";
-  if (longest(*outages).empty()) return refuse(file + " has only outages by full disks: " + of_full_disks);
+      "no replica notices a full disk, so there is nothing to replay. See 'nines explain SCENARIO --section export_stops'";
+  if (longest(*outages).empty()) return refuse(file + " only has outages caused by full disks, and " + of_full_disks);
   const auto source = recorded_run(arguments, *run);
   if (!source) return Exit::input_or_output;
   if (!arguments.replay.outage && arguments.answer_paths.empty()) return print(list_of(file, *outages, source->scenario));
   const std::uint64_t number = arguments.replay.outage.value_or(longest(*outages).front());
   if (number >= outages->size()) {
-    log_error(file + " has no outage " + std::to_string(number) + ": the last one is " + std::to_string(outages->size() - 1));
+    log_error(file + " has no outage " + std::to_string(number) + ". The last one is " + std::to_string(outages->size() - 1));
     return Exit::usage;
   }
-  if ((*outages)[number].is_full_disk) return refuse("outage " + std::to_string(number) + " is a full disk: " + of_full_disks);
+  if ((*outages)[number].is_full_disk) return refuse("outage " + std::to_string(number) + " is caused by a full disk, and " + of_full_disks);
   auto out = AnswerWriter::open(arguments);
   if (!out) {
     log_errors(out.error());
@@ -133,7 +133,7 @@ Exit replay(const Arguments& arguments) {
   const auto film = replay(source->scenario, key, [] { return stop_asked(); });
   if (!film) {
     if (stop_asked()) return Exit::interrupted;
-    return refuse(film.error().front().what + "; repeat the run with this program: " + command_line("run", file) + " -o again.h5");
+    return refuse(film.error().front().what + ". Repeat the run with this version: " + command_line("run", file) + " -o again.h5");
   }
   const auto written = out->write([&](Format format) {
     return format == Format::html ? html(*film) : format == Format::json ? json(*film) : text_of(*film);

@@ -51,8 +51,8 @@ Designs compared_answers(const std::vector<Reported>& subjects) {
   if (std::all_of(findings.begin(), findings.end(), has_first_build)) return designs;
   for (const Findings& one : findings)
     if (const analysis::Provenance& from = one.report.provenance; !is_of_this_version(from))
-      designs.answer.alarms.push_back("The figures of " + from.scenario + " are those of " + version_said(from) +
-                                      ", and their result has no scenario to answer again. Differences may come from the versions.");
+      designs.answer.alarms.push_back("The figures for " + from.scenario + " come from " + version_said(from) +
+                                      ", and their result file contains no scenario to evaluate again. Differences may be caused by the versions.");
   return designs;
 }
 
@@ -62,7 +62,7 @@ Exit report(const Arguments& arguments) {
   if (!arguments.write.empty() || arguments.format || arguments.full || !arguments.sweep.only.empty()) return report_designs(arguments);
   const std::string path = arguments.out.empty() ? default_file : arguments.out;
   if (!may_be_written(path)) {
-    log_error(shown(path) + " already exists and is no page of nines report: it is not overwritten. Name another file with -o");
+    log_error(shown(path) + " already exists and was not written by nines report, so it is not overwritten. Choose another file with -o");
     return Exit::input_or_output;
   }
   if (is_other_format(path)) {
@@ -84,7 +84,7 @@ Exit report(const Arguments& arguments) {
   }
   std::optional<Designs> designs = subjects.size() > 1 ? compared_answers(subjects) : std::move(subjects.front().designs);
   if (stop_asked()) {
-    log_error("interrupted: nothing is written");
+    log_error("interrupted, so nothing was written");
     return Exit::interrupted;
   }
   if (const auto written = analysis::write_file(path, report_page(std::move(subjects), std::move(designs))); !written) {

@@ -36,12 +36,12 @@ namespace {
 
 // Returns a sentence, or nothing if the options fit together.
 std::string misused_options(const Arguments& typed) {
-  if (typed.write.empty() && !typed.sweep.only.empty()) return "--only chooses the design for --write: add --write FILE";
+  if (typed.write.empty() && !typed.sweep.only.empty()) return "--only selects the design for --write. Add --write FILE";
   if (typed.full && typed.format != Format::json) return "--scorecard needs --format json";
   const std::string option = typed.write.empty() ? "--format" : "--write";
   if (!typed.out.empty() || (typed.format && !typed.write.empty())) return "use only one of --out, --write and --format";
-  if (!typed.settings.empty()) return option + " takes a result as it is: leave out --set and its short forms";
-  if (typed.operands.size() > 1) return option + " takes one result";
+  if (!typed.settings.empty()) return option + " uses a result unchanged. Leave out --set and its short forms";
+  if (typed.operands.size() > 1) return option + " accepts only one result";
   return {};
 }
 
@@ -103,7 +103,7 @@ MaybeChosen selected_design(const Arguments& typed, const Space& space, const an
     if (selection->holds(space, point)) points.push_back(point);
   });
   if (points.size() != 1)
-    return page_refused(fmt::format("--only must choose one design of {}, not {}", typed.operands.front(), points.size()), Exit::usage);
+    return page_refused(fmt::format("--only must select exactly one design of {}, but it selects {}", typed.operands.front(), points.size()), Exit::usage);
   return ChosenDesign{space.settings(points.front()), fmt::format("Design {}", points.front())};
 }
 
@@ -111,14 +111,14 @@ MaybeChosen best_design(const std::string& file, const StoredSpace& stored, cons
   const Space& space = stored.space;
   if (stored.advice) {
     const auto point = advised_point(stream, space);
-    if (!point) return page_refused(file + " advises no design: choose one with --only", Exit::usage);
+    if (!point) return page_refused(file + " does not recommend a design. Choose one with --only", Exit::usage);
     return ChosenDesign{space.settings(*point), "The advised design"};
   }
   const SweepResult result(space, stored_rows(space, stream));
   const auto& pick = result.overview().pick();
   if (!pick)
-    return page_refused(file + " has no best design, because nothing is expected or no design has figures: choose one with --only", Exit::usage);
-  if (!pick->missed.empty()) log_warning("no design of " + file + " meets every expectation; this one comes closest");
+    return page_refused(file + " has no best design, because there are no expectations or no design has figures. Choose one with --only", Exit::usage);
+  if (!pick->missed.empty()) log_warning("no design of " + file + " meets every expectation. This one comes closest");
   return ChosenDesign{pick_settings(stored.sweep.source, space, result.overview()), pick->missed.empty() ? "The best design" : "The closest design"};
 }
 
@@ -168,7 +168,7 @@ Exit report_designs(const Arguments& typed) {
   if (stored->kind == analysis::StoredInputs::Kind::sweep) return report_sweep_designs(std::move(*again));
   if (typed.full && stored->kind == analysis::StoredInputs::Kind::run) return print_scorecard_of_run(*again);
   if (typed.format || !typed.sweep.only.empty())
-    return page_refused(file + " has one design: --format and --only need the result of a sweep or an advice", Exit::usage).value();
+    return page_refused(file + " contains only one design. --format and --only need the result of a sweep or of nines advise", Exit::usage).value();
   return write_design(*again, "The scenario of a result", stored->provenance.scenario);
 }
 

@@ -26,8 +26,8 @@ constexpr std::size_t most_json_bytes = std::size_t{64} << 20;
 
 std::string answered_again(const std::string& file, const analysis::Provenance& from) {
   if (is_of_this_version(from)) return {};
-  return fmt::format("{} was written by {}. Its scenario was answered again: all figures are those of nines {} (build {}).", file, version_said(from),
-                     program_version(), program_sources());
+  return fmt::format("{} was written by {}. Its scenario was evaluated again, so all figures come from nines {} (build {}).", file,
+                     version_said(from), program_version(), program_sources());
 }
 
 MaybeReported of_scenario_file(const Arguments& arguments) {
@@ -79,10 +79,10 @@ MaybeReported of_incident_file(const Arguments& again, const analysis::Provenanc
 }
 
 tl::unexpected<Exit> not_alone(const std::string& file) {
-  return page_refused(file + " contains several designs: a page shows it alone", Exit::usage);
+  return page_refused(file + " contains several designs, so it needs a report of its own", Exit::usage);
 }
 tl::unexpected<Exit> not_changed(const std::string& file) {
-  return page_refused("--set and its short forms change scenarios, and " + file + " is a result", Exit::usage);
+  return page_refused("--set and its short forms apply to scenarios, but " + file + " is a result", Exit::usage);
 }
 
 // A result of nines run or nines compare, which does not contain its scenario; or a scenario that is written in JSON.
@@ -95,7 +95,7 @@ MaybeReported of_json_file(const Arguments& arguments) {
   if (!result) return page_refused(result.error());
   if (!designs && !*result) {
     if (text->find(R"("tool": "nines")") == std::string::npos) return of_scenario_file(arguments);
-    return page_refused(file + " is neither a result of nines run nor of nines compare", Exit::input_or_output);
+    return page_refused(file + " is not a result of nines run or nines compare", Exit::input_or_output);
   }
   if (!arguments.settings.empty()) return not_changed(file);
   if (designs) return Reported{.designs = std::move(designs)};
@@ -115,7 +115,7 @@ MaybeReported reported(const std::string& operand, const Arguments& typed) {
     return found;
   }
   if (format && format != Format::hdf5 && !names_deployment_file(operand))
-    return page_refused(operand + " is not a result that can be read back: use -o with a name that ends in .h5", Exit::input_or_output);
+    return page_refused(operand + " is not a result that can be read back. Use -o with a name that ends in .h5", Exit::input_or_output);
   if (!analysis::is_hdf5(operand)) return of_scenario_file(arguments);
   if (!typed.settings.empty()) return not_changed(operand);
   const auto stored = analysis::read_stored_inputs(operand);

@@ -33,7 +33,7 @@ std::string result_file_of(const Arguments& arguments) {
   return {};
 }
 
-tl::unexpected<Errors> without_page() { return fail(Place{}, "the .html file is not written"); }
+tl::unexpected<Errors> without_page() { return fail(Place{}, "the .html file was not written"); }
 
 Result<std::string> page_of_one(MaybeReported found) {
   if (!found) return without_page();

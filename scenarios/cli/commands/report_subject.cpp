@@ -81,7 +81,7 @@ MaybeReported evaluated(PageSubject subject, const Arguments& arguments) {
   Outcome outcome;
   Findings found = findings_of(subject.source, evaluation, request, subject.incident, outcome);
   if (const Exit ended = exit_after(outcome); ended != Exit::fine)
-    return page_refused(ended == Exit::interrupted ? "interrupted: no page is written" : "no page is written", ended);
+    return page_refused(ended == Exit::interrupted ? "interrupted, so no report was written" : "no report was written", ended);
   found.report.provenance.version = program_version();
   found.report.provenance.build = program_sources();
   if (subject.stored) show_stored(std::move(*subject.stored), evaluation, found);
@@ -100,8 +100,9 @@ analysis::Report stored_answer(analysis::Provenance from, analysis::Metrics metr
 Reported only_stored(analysis::Report report, const std::string& file) {
   Findings found;
   if (!is_of_this_version(report.provenance))
-    found.version_note = fmt::format("All figures are those that {} stored in {}. Write that result again for places, changes and the bill.",
-                                     version_said(report.provenance), file);
+    found.version_note =
+        fmt::format("All figures are those that {} stored in {}. Write that result again to see the locations, the improvements and the bill.",
+                    version_said(report.provenance), file);
   found.report = std::move(report);
   return {.findings = std::move(found)};
 }

@@ -47,7 +47,7 @@ MaybeReported of_sweep_point(Arguments again, const analysis::SweepStream& strea
     Reported found = only_stored(std::move(stored), file);
     if (stream.has_other_builds)
       found.findings->version_note =
-          "Several versions of nines worked on " + (file.empty() ? "this sweep" : file) + ". Repeat the sweep for the figures of one.";
+          "Several versions of nines worked on " + (file.empty() ? "this sweep" : file) + ". Repeat the sweep to get all figures from one version.";
     return found;
   }
   const Arguments recorded = recorded_arguments(stream.provenance.command).value();
@@ -86,10 +86,10 @@ tl::expected<StoredSpace, Exit> stored_space(const Arguments& again, const analy
   auto sweep = stored_sweep(stream.provenance, stream.sweep_text, again);
   if (!sweep) return page_refused(sweep.error());
   if (sweep->scenario.trace && !sweep->source.trace)
-    return page_refused(name + " replays recorded faults, which are not in the file: repeat the sweep with this version of nines", Exit::input_or_output);
+    return page_refused(name + " replays recorded faults that are not stored in the file. Repeat the sweep with this version of nines", Exit::input_or_output);
   auto space = Space::of(sweep->source, *sweep->catalogs);
   if (!space || space->points() != stream.points)
-    return page_refused(name + " does not fit its own sweep: repeat the sweep with this version of nines", Exit::input_or_output);
+    return page_refused(name + " does not match the sweep that it describes. Repeat the sweep with this version of nines", Exit::input_or_output);
   const bool is_advice = recorded_arguments(stream.provenance.command).value().command == Command::advise;
   return StoredSpace{std::move(*sweep), std::move(*space), is_advice ? std::optional(stored_advice(stream.provenance)) : std::nullopt};
 }

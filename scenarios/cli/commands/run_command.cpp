@@ -98,8 +98,8 @@ void report_broken(const Evaluation& evaluation, Arguments arguments) {
     const Broken& broken = evaluation.broken()[i];
     arguments.only_replication = broken.replication;
     arguments.relative_error.reset();
-    log_error("replication " + std::to_string(broken.replication) + " broke an invariant of nines itself: " + broken.what);
-    log_error("  to repeat it: " + arguments.canonical());
+    log_error("replication " + std::to_string(broken.replication) + " violated an internal invariant of nines: " + broken.what);
+    log_error("  to reproduce it: " + arguments.canonical());
   }
   if (evaluation.broken().size() > most) log_error("... and " + std::to_string(evaluation.broken().size() - most) + " more replications");
 }
@@ -117,7 +117,7 @@ Exit run_scenario(const Arguments& typed) {
       return Exit::input_or_output;
     }
     if (!is_of_this_version(run->provenance))
-      log_warning(typed.operands.front() + " was written by " + version_said(run->provenance) + ": this version may give other figures");
+      log_warning(typed.operands.front() + " was written by " + version_said(run->provenance) + ", so this version may give different figures");
     arguments = std::move(*again);
   }
   if (const Exit checked = check_sections(arguments.sections, all_sections()); checked != Exit::fine) return checked;
@@ -145,7 +145,7 @@ Exit run_scenario(const Arguments& typed) {
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);
   if (!evaluation.refusal().empty()) {
     log_errors(evaluation.refusal());
-    log_error(std::string("the ") + word(request.method) + " method cannot express this scenario");
+    log_error(std::string("the ") + word(request.method) + " method cannot handle this scenario");
     return Exit::scenario_invalid;
   }
   const analysis::Report report = report_of_run(evaluation, *loaded->source, arguments);
@@ -163,7 +163,7 @@ Exit run_scenario(const Arguments& typed) {
   if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
   const bool shows_gates = format == Format::junit || format == Format::github || writes(arguments, Format::junit);
   if (shows_gates && std::ranges::none_of(gates, &analysis::Gate::counts) && !arguments.quiet)
-    log_warning("nothing is expected of this scenario, so nothing is checked: add 'expect:'");
+    log_warning("this scenario has no expectations, so nothing is checked. Add them under 'expect:'");
   Exit printed = print(text);
   if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;
   report_broken(evaluation, arguments);

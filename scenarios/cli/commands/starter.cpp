@@ -13,9 +13,9 @@ metadata:
   question: "Does the cluster survive the loss of a zone?"
 
 catalogs:
-  prices: aws             # The prices for `nines cost THIS-FILE`. `none`: without prices.
+  prices: aws             # The prices for `nines cost THIS-FILE`. Use `none` for no prices.
   distances: aws          # Measured round-trip times between zones and regions.
-  faults: public-cloud    # Failure modes with rates and durations. `none`: only those that `faults:` below lists.
+  faults: public-cloud    # Failure modes with rates and durations. With `none`, only `faults:` below applies.
 
 topology:
   regions:
@@ -32,8 +32,8 @@ cluster:
   nodePool: brokers
   brokers: 3
   partitions: 3
-  replication: 3          # Each partition has three replicas, and two of them must run.
-  spread: zone            # Pins the brokers to the zones in turn. `scheduler`: a spread constraint only; `node`: not even that.
+  replication: 3          # Each partition has three replicas, and two of them must be up.
+  spread: zone            # Pins the brokers to the zones in turn. `scheduler` only sets a spread constraint, and `node` ignores zones.
   load:
     processInstances: 100/s
     payload: 0.5KiB
@@ -46,10 +46,10 @@ simulation:
   years: 1                # The length of one replication.
   replications: 1000
 
-# Your requirements. `nines run` ends with exit code 0 if all of them are met, and with 4 if one fails.
+# Your requirements. `nines run` exits with code 0 if all of them are met, and with code 4 if one fails.
 expect:
   - uptime.all >= 99.9%             # Every partition accepts writes.
-  - throughput.zone_lost >= 100/s   # The cluster carries the load even without a zone.
+  - throughput.zone_lost >= 100/s   # The cluster sustains the load even if a zone is lost.
 )yaml";
 }
 

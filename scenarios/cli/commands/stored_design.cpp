@@ -68,12 +68,12 @@ tl::expected<Arguments, Exit> with_stored_design(const Arguments& typed, const a
     return std::move(*again);
   }
   if (typed.settings.empty()) {
-    log_error(file + " contains several designs: choose one with --set");
+    log_error(file + " contains several designs. Choose one with --set");
     return tl::unexpected(Exit::usage);
   }
   const std::vector<std::string> open = space ? open_axes(*space, typed.settings) : std::vector<std::string>();
   log_warning(fmt::format("{} contains several designs{}. This is {}, changed by your settings{}", file,
-                          is_advice ? ", and none is known to be advised" : "", is_advice ? "the first one" : "the scenario that the sweep starts from",
+                          is_advice ? ", and none is marked as the advised one" : "", is_advice ? "the first one" : "the scenario that the sweep starts from",
                           open.empty() ? "" : ". It keeps its own " + analysis::listed(open)));
   return std::move(*again);
 }

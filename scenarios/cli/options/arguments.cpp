@@ -47,7 +47,7 @@ std::string unknown_option(const std::string& typed, unsigned command) {
 
 std::string without_value(const Option& option) {
   const std::string name = "--" + std::string(long_name(option));
-  return option.placeholder[0] == '\0' ? name + " takes no value" : name + " needs " + option.placeholder + ": " + option.help;
+  return option.placeholder[0] == '\0' ? name + " does not accept a value" : name + " needs " + option.placeholder + ": " + option.help;
 }
 
 // Splits the command line into operands and options with their values.
@@ -85,7 +85,7 @@ std::string read_value(const Option& option, const std::string& text) {
   if (value.read(text)) return {};
   const std::string name = "--" + std::string(long_name(option));
   if (!value.expected.empty()) return name + " needs " + value.expected + ", not " + shown(text);
-  return name + " knows " + listed(split(value.words, ' ')) + ", not " + shown(text);
+  return name + " accepts " + listed(split(value.words, ' ')) + ", not " + shown(text);
 }
 
 // Options that change the scenario are left out: their values are checked with it.
@@ -140,7 +140,7 @@ Result<Arguments> read_arguments(int argc, const char* const* argv) {
     if (name == "operand" || name.empty() || name == "version") continue;
     const Option* option = option_named(name, bit(*command), table);
     if (option == nullptr) {
-      wrong(std::string("nines ") + word(*command) + " takes no --" + name);
+      wrong(std::string("nines ") + word(*command) + " has no option --" + name);
       continue;
     }
     if (!option->value.may_repeat && arguments.has_typed(long_name(*option)))

@@ -41,7 +41,7 @@ OptionValue stated_load(std::optional<StatedLoad>& out, std::uint64_t most_per_s
   };
   return {.read = read,
           .expected = "up to " + analysis::grouped(most_per_s) +
-                      " process instances a second, such as 200/s, 20k/day, 5M/year or '100 tasks/s'; for a log also up to 10GB/s",
+                      " process instances per second, such as 200/s, 20k/day, 5M/year or '100 tasks/s' (or up to 10GB/s for a log)",
           .stored = if_given(out, [](const StatedLoad& load) { return load.text(); })};
 }
 
@@ -76,7 +76,7 @@ OptionValue payload(std::optional<std::int64_t>& out) {
 
 OptionValue downtime_cost(std::optional<cost::Money>& out) {
   OptionValue value = budget(out);
-  value.expected = "an amount above 0 for an hour, such as 4000 or '4000 EUR/h'";
+  value.expected = "an hourly amount above 0, such as 4000 or '4000 EUR/h'";
   value.read = [&out](const std::string& text) {
     constexpr double most = 1e9;
     const std::size_t per = std::min(text.size(), text.find('/'));
@@ -136,8 +136,7 @@ OptionValue storage_kind(std::optional<StorageKind>& out) {
 
 OptionValue disk_price(Premises& out) {
   const auto write = [](const cost::Money& price) { return cost::decimal(price.micros, 0) + ' ' + price.currency; };
-  return with_yaml_reader({.read = {}, .expected = "the price of a GiB for a month, such as '0.10 EUR'", .stored = if_given(out.disk_price, write)},
-                          out, read_disk_price);
+  return with_yaml_reader({.read = {}, .expected = "a price per GiB per month, such as '0.10 EUR'", .stored = if_given(out.disk_price, write)}, out, read_disk_price);
 }
 
 OptionValue yaml(Premises& out, Errors (*read)(const Node&, Premises&), std::string Premises::*text, const std::string& expected) {

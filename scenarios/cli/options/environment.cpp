@@ -42,7 +42,7 @@ Result<std::optional<FoundShard>> shard_in(const Environment& environment) {
     const std::string by = std::string(engine.index) + '=' + std::string(text).substr(0, 40);
     const auto wrong = [&](const std::string& what) {
       std::string message = by;
-      message.append(": ").append(what).append("; name the part with --shard K/N, or use --shard 1/1 for the whole sweep");
+      message.append(": ").append(what).append(". Select the shard with --shard K/N, or use --shard 1/1 for the whole sweep");
       return fail(Place{}, std::move(message));
     };
     const auto index = number_in(environment, engine.index);
@@ -61,7 +61,7 @@ Result<std::optional<FoundShard>> shard_in(const Environment& environment) {
         number = (number - first) / step;
       }
     }
-    if (number >= *of) return wrong("there are only " + std::to_string(*of) + " shards, counted from 0; the array must not have gaps");
+    if (number >= *of) return wrong("there are only " + std::to_string(*of) + " shards, counted from 0, and the array must not have gaps");
     if (*of > most_shards) return wrong("more than " + std::to_string(most_shards) + " shards");
     return FoundShard{{.number = static_cast<std::uint32_t>(number), .of = static_cast<std::uint32_t>(*of)}, by};
   }

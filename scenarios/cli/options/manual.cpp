@@ -77,9 +77,8 @@ std::string environment() {
 
 std::string files() {
   return section("FILES") +
-         "Built-in scenarios and catalogues are part of the program. There is no configuration file: an answer depends only on the command line and "
-         "on the "
-         "files that it names.\n";
+         "Built-in scenarios and catalogues are part of the program. There is no configuration file. A result depends only on the command line and "
+         "on the files that it names.\n";
 }
 
 std::string page_of(const CommandText& text) { return std::string("nines-") + text.name; }

@@ -109,7 +109,7 @@ OptionValue sent_load(std::optional<StatedLoad>& out) {
 }
 
 OptionValue budget(std::optional<cost::Money>& out) {
-  OptionValue value = parsed(out, read_budget, "an amount a month, such as 2000 or '2000 USD'");
+  OptionValue value = parsed(out, read_budget, "a monthly amount, such as 2000 or '2000 USD'");
   value.stored = [&out] { return out ? Texts{cost::decimal(out->micros, 0) + (out->currency.empty() ? "" : ' ' + out->currency)} : Texts(); };
   return value;
 }
@@ -157,7 +157,7 @@ OptionValue columns(IncidentColumns& out) {
     if (what == "cause") out.cause.push_back(name);
     return !name.empty() && has_word("start end duration element cause", what);
   };
-  return {.read = read, .expected = "WHAT=NAME, for example start=begun; WHAT is start, end, duration, element or cause", .may_repeat = true};
+  return {.read = read, .expected = "WHAT=NAME, for example start=begun (WHAT is start, end, duration, element or cause)", .may_repeat = true};
 }
 
 OptionValue request_columns(IncidentColumns& out) {
@@ -167,7 +167,7 @@ OptionValue request_columns(IncidentColumns& out) {
       if (text.starts_with(own)) return of_outages(other + text.substr(text.find('=')));
     return false;
   };
-  return {.read = read, .expected = "WHAT=NAME, for example sent=begun; WHAT is sent, latency, end, result or client", .may_repeat = true};
+  return {.read = read, .expected = "WHAT=NAME, for example sent=begun (WHAT is sent, latency, end, result or client)", .may_repeat = true};
 }
 
 OptionValue gated_metrics(GateRules& out) {

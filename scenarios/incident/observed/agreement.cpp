@@ -70,7 +70,7 @@ DrillVerdict verdict_on_beginning(const Observation& seen, const Expected& expec
             expected};
   if (seen.has_shares && lost_s > expected.lost.high_s)
     return {Agreement::differs,
-            "More requests were disturbed than predicted, although the log does not show the recovery.",
+            "More requests were affected than predicted, although the log does not show the recovery.",
             expected};
   return {Agreement::undecided, seen.doubt, expected};
 }
@@ -102,15 +102,16 @@ DrillVerdict verdict_on(const Observation& seen, const DrillForecast& forecast, 
     return {differs, recovered + ", sooner than predicted.", expected};
   if (seen.has_shares && (lost_s > expected.lost.high_s || lost_s < expected.lost.low_s))
     return {differs,
-            fmt::format("{} requests were disturbed than predicted.",
+            fmt::format("{} requests were affected than predicted.",
                         lost_s > expected.lost.high_s ? "More" : "Fewer"),
             expected};
   const double stay_s = std::min(drill.fault_s(), seconds(forecast.timer().least));
   if (forecast.share_of_victims() > 0 && recovery_s + seen.sampling.period_s < stay_s / 2)
-    return {
-        undecided,
-        recovered + ". Perhaps none of them was connected to the victim: repeat the drill with more clients.",
-        expected};
+    return {undecided,
+            recovered +
+                ". It is possible that none of them was connected to the victim. Repeat the drill with more "
+                "clients.",
+            expected};
   if (seen.relapse_s)
     return {undecided,
             fmt::format("{}, but requests fail or wait again {:.0f} s after the fault began.", recovered,
@@ -119,12 +120,12 @@ DrillVerdict verdict_on(const Observation& seen, const DrillForecast& forecast, 
   constexpr double usual_timeout_s = 11;
   if (seen.blur_s > std::max(usual_timeout_s, expected.recovery.median_s / 2))
     return {undecided,
-            fmt::format(
-                "Clients waited {:.0f} s for a timeout, which hides when they could have recovered. Use 5 s.",
-                seen.blur_s),
+            fmt::format("Clients waited {:.0f} s for a timeout, which hides when they could have recovered. "
+                        "Use a timeout of 5 s.",
+                        seen.blur_s),
             expected};
   const char* const but =
-      recovery_s > expected.recovery.high_s ? " without the wait for their last timeout" : "";
+      recovery_s > expected.recovery.high_s ? " if the wait for their last timeout is excluded" : "";
   return {agrees, recovered + ", which is within the predicted range" + but + '.', expected};
 }
 

@@ -115,7 +115,7 @@ class LogObserver {
       seen_.doubt = doubt_about_end();
       seen_.is_cut_short = is_dense && !seen_.doubt.empty();
       if (!is_dense && seen_.doubt.empty())
-        seen_.doubt = "Each client has too few requests. Send two a second.";
+        seen_.doubt = "Each client sent too few requests. Send two per second from each client.";
     }
     for (const Burst& one : bursts_of(after, seen_.sampling.quiet_s())) {
       constexpr double usual_return_s = 15;  // Leaders move back.
@@ -167,13 +167,15 @@ class LogObserver {
                                 std::span<const DisturbedRequest> after, double window_s) const {
     constexpr double tolerated = 0.005;
     if (log_.requests.front().has_failed && 2 * seen_.failed > seen_.requests)
-      return "Most requests fail, even the first. If they succeeded, name their results with --success.";
+      return "Most requests fail, including the first one. If they actually succeeded, list their result "
+             "values with --success.";
     if (!seen_.fault_at_s || after.empty() || after.front().sent_s > seen_.sampling.quiet_s())
-      return fmt::format("The log shows no fault{}: hardly any request fails or waits longer than {:.2g} s.",
+      return fmt::format("The log shows no fault{}. Hardly any request fails or waits longer than {:.2g} s.",
                          is_dated_ ? " at that time" : "", seen_.late_s);
     if (*seen_.fault_at_s < 2 * warm_up_s)
       return "Requests fail or wait in the first 10 s of the log. Let the clients run for a minute before "
-             "the fault. If a result such as 404 is no failure, name all successful ones with --success.";
+             "the fault. If a result such as 404 is not a failure, list all successful results with "
+             "--success.";
     double lost_s = 0;
     for (const DisturbedRequest& one : before) lost_s += one.lost_s;
     if (before.size() > 1 && lost_s > tolerated * *seen_.fault_at_s)
@@ -183,8 +185,8 @@ class LogObserver {
     const bool is_return = largest.from_s > window_s - warm_up_s && largest.from_s < window_s + 60;
     if (is_dated_ || is_return || largest.lost_s <= bursts.front().lost_s) return {};
     return fmt::format(
-        "Requests fail or wait from second {:.0f} on, and more from second {:.0f} on. Say when the fault "
-        "began: --fault-at TIME.",
+        "Requests start to fail or wait at second {:.0f}, and get worse at second {:.0f}. Use --fault-at "
+        "TIME to say when the fault began.",
         *seen_.fault_at_s, *seen_.fault_at_s + largest.from_s);
   }
 
@@ -193,15 +195,15 @@ class LogObserver {
     const double recovery_s = seen_.figures.recovery_s, quiet_s = seen_.sampling.quiet_s();
     if (seen_.end_s < recovery_s + quiet_s + longest_failure_s_)
       return fmt::format(
-          "The log ends too early: {:.0f} s after the fault, it does not show yet that the clients have "
+          "The log ends too early. It stops {:.0f} s after the fault, before it shows that the clients have "
           "recovered.",
           seen_.end_s);
     const auto gone = std::ranges::count_if(
         last_sent_s_, [&](double last_s) { return last_s > -quiet_s && last_s <= recovery_s; });
     return gone == 0 ? ""
                      : fmt::format(
-                           "The log ends too early for {} of the clients, which may still wait. Give each "
-                           "request a timeout.",
+                           "The log ends too early for {} of the clients, which may still be waiting. Give "
+                           "each request a timeout.",
                            gone);
   }
 

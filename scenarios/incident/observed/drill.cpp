@@ -21,22 +21,22 @@ namespace {
 
 constexpr const char* drill_form = R"(# Drill for {title}
 
-{dangers}## What should be seen
+{dangers}## What to expect
 
-| | predicted | means |
+| | predicted | meaning |
 |---|---|---|
-| Recovery | {recovery} | from the fault until requests no longer fail or wait |
-| Lost time | {lost} | a third of the requests for 30 s would be 10 s |
+| Recovery | {recovery} | the time from the fault until requests no longer fail or wait |
+| Lost time | {lost} | the share of requests that fail or wait, times the duration (a third of them for 30 s counts as 10 s) |
 
-The range allows for {clients}, for chance in elections and for the error of the model.{caveats}
+The range allows for {clients}, random election times and model error.{caveats}
 
 ## Before
 
-1. Use a test cluster with the settings of production, or agree on a time. Have a fresh backup.
-2. Check that all replicas are up to date, that leaders are balanced, and that no update runs.
+1. Use a test cluster with production settings, or agree on a maintenance window. Take a fresh backup.
+2. Check that all replicas are up to date, that leaders are balanced, and that no update is in progress.
 3. Start {clients} with **your application's own library and settings** ({library}), on other machines.
-   A load tool measures only its own connections. Connect them as the application does.
-4. Let each send two usual writes a second, with a timeout of 5 s and without waiting for earlier answers.
+   Connect them the same way as your application. A load-testing tool would only measure its own reconnection behaviour.
+4. Have each client send two typical writes per second, with a timeout of 5 s and without waiting for earlier responses.
 5. Log each request to `requests.csv`, from a minute before the fault until {watch} after it begins:
 
 ```csv
@@ -57,12 +57,12 @@ sent_s,latency_s,result,client
 {kubernetes}
 ## When to abort
 
-Abort if another server fails, if real users are hurt, or if requests still fail {abort} after the fault began.
+Abort if another server fails, if real users are affected, or if requests still fail {abort} after the fault began.
 
 ## Afterwards
 
-Check that the victims run and are up to date. If you switched their automatic restarts off, switch
-them on again. Then compare:
+Check that the victims are running and have caught up. If you switched their automatic restarts off, switch
+them on again. Then compare the log with the forecast:
 
 ```sh
 {next}
@@ -121,7 +121,7 @@ std::string victims_said(const Product& product, const Drill& drill, const Playe
   if (!victims.empty())
     words += fmt::format(". In the simulation, that hits {}{} {}, counted from 0", product.words.broker,
                          victims.size() > 1 ? "s" : "", fmt::join(victims, ", "));
-  words += names_role ? "; look up the real leader just before the drill." : ".";
+  words += names_role ? ". Look up the real leader just before the drill." : ".";
   if (const std::vector<std::string> others = bystanders_in(played); !others.empty())
     words += " The prediction also takes down " + analysis::listed(others) +
              ", so treat them as victims too, and add their pods to a manifest.";
@@ -162,28 +162,28 @@ std::vector<std::string> drill_dangers(const Scenario& scenario, const Drill& dr
     all.emplace_back("This fault can lose acknowledged data in this design. Do not cause it in production.");
   if (clients_give_up(scenario, forecast))
     all.push_back(
-        "The clients give up for good in this drill, and recover only when you restart them. The predicted "
-        "recovery is only the end of the watched time. To prevent that: " +
+        "The clients give up permanently in this drill, and recover only when you restart them. The "
+        "predicted recovery time is only the end of the observation period. To prevent this, " +
         remedy_for_giving_up(product_of(cluster).client) + '.');
   if (forecast.loses_quorum())
     all.emplace_back(
-        "This design loses its quorum in this drill: writes stop until the fault ends. Do not fail over "
-        "meanwhile.");
+        "This design loses its quorum in this drill, so writes stop until the fault ends. Do not fail over "
+        "during the drill.");
   std::vector<std::string> lost;
   for (const LostCapability& one : lost_capabilities(scenario, forecast.example()))
     if (seconds(one.length) > std::max(15.0, drill.fault_s() / 2))
       lost.push_back(analysis::function_called(one.name));
   if (!lost.empty() && !forecast.loses_quorum())
-    all.push_back("This drill stops " + analysis::listed(lost) + " for most of its time.");
+    all.push_back("This drill stops " + analysis::listed(lost) + " for most of its duration.");
   return all;
 }
 
 std::string untested_timer(const Drill& drill, const DrillForecast& forecast) {
   if (seconds(forecast.timer().most) < drill.fault_s()) return {};
   const Duration most = forecast.timer().most;
-  return "The fault ends before all clients should leave the victim (" +
+  return "The fault ends before all clients are expected to disconnect from the victim (" +
          (most >= clients::forever ? "they never do" : "after " + analysis::time_said(seconds(most))) +
-         "), so it does not measure their timer.";
+         "), so the drill does not measure their timeout.";
 }
 
 Sampling sampling_for(const DrillForecast& forecast) {
@@ -195,7 +195,7 @@ Sampling sampling_for(const DrillForecast& forecast) {
 }
 
 std::string expected_said(const ExpectedTime& time) {
-  return fmt::format("{} s ({} to {})", analysis::said(time.median_s), analysis::said(time.low_s),
+  return fmt::format("{} s ({} s to {} s)", analysis::said(time.median_s), analysis::said(time.low_s),
                      analysis::said(time.high_s));
 }
 
@@ -216,7 +216,7 @@ std::vector<std::string> drill_caveats(const Drill& drill, const DrillForecast& 
   if (spares_local_clients(drill, forecast.example()))
     all.emplace_back(
         "The prediction assumes that clients in this region still reach its servers, but the commands drop "
-        "their packets too. To test the prediction, cut the link between the regions instead.");
+        "their packets too. To test the prediction, block the link between the regions instead.");
   if (loses_writer(drill, forecast.example()))
     all.emplace_back(
         "The prediction assumes that the writer of the external database is lost too, but the commands do "
@@ -245,8 +245,8 @@ std::string drill_text(const Scenario& scenario, const Drill& drill, const Drill
       fmt::arg("clients", analysis::number_of(sampling.clients, "client", "clients")),
       fmt::arg("caveats", caveats),
       fmt::arg("library", product.client.library
-                              ? "the scenario has " + analysis::escaped(product.client.library->title)
-                              : "the scenario names none"),
+                              ? "the scenario uses " + analysis::escaped(product.client.library->title)
+                              : "the scenario does not name one"),
       fmt::arg("watch", in_minutes(watch_s)),
       fmt::arg("victims", victims_said(product, drill, forecast.example())),
       fmt::arg("linux", linux_steps(drill)),

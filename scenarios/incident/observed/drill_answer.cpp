@@ -47,8 +47,8 @@ std::vector<SharePoint> curves_of(const DrillForecast& forecast, const Observati
 
 analysis::Sheet curves_sheet(const std::vector<SharePoint>& curves) {
   analysis::Sheet sheet{.key = "curves",
-                        .title = "The share of the requests that fail or wait",
-                        .method = "by the time of sending; the prediction is the mean of its histories",
+                        .title = "Share of requests that fail or wait",
+                        .method = "by send time; the prediction is the mean of all simulation runs",
                         .columns = {{"from_s", "seconds after the fault", "s"},
                                     {"predicted", "predicted", "1"},
                                     {"observed", "observed", "1"}},
@@ -75,7 +75,7 @@ analysis::Sheet drill_figures(const Expected& expected, const Observation& seen)
   };
   return {.key = "figures",
           .title = {},
-          .method = "the median and 95 % of the simulated logs, widened by 15 % and a second",
+          .method = "the median and the 95 % range of the simulated logs, widened by 15 % plus one second",
           .columns = {{"figure", "", ""},
                       {"predicted", "", "s"},
                       {"low", "", "s"},
@@ -96,8 +96,8 @@ DrillAnswer with_forecast(const std::string& title, const DrillForecast& forecas
   all.book.answer.table = {
       .headings = {{""}, {"Recovery"}, {"Lost time"}},
       .rows = {{"Predicted", expected_said(expected.recovery), expected_said(expected.lost)}},
-      .notes = {fmt::format("Lost time is the share of the requests that fail or wait, multiplied by its "
-                            "duration. Ranges allow for {}, elections and the model's error.",
+      .notes = {fmt::format("Lost time is the share of requests that fail or wait, multiplied by how long "
+                            "that lasts. The ranges allow for {}, random election times and model error.",
                             analysis::number_of(seen.sampling.clients, "client", "clients"))}};
   all.book.sheets = {curves_sheet(all.curves), drill_figures(expected, seen)};
   return all;
@@ -115,22 +115,21 @@ void add_fits(const Source& source, const Drill& drill, const DrillForecast& for
               const Observation& seen, analysis::Book& book) {
   if (seen.is_cut_short) {
     book.answer.lines.push_back(
-        {"Would fit",
-         "not known: a log that goes on until the clients have recovered can measure their timer"});
+        {"Would fit", "unknown. To measure the clients' timer, keep logging until they have recovered"});
     return;
   }
   // Clients that stayed until the fault ended show only a lower limit.
   const double latest_s = drill.fault_s() - seen.sampling.quiet_s();
   if (seen.figures.recovery_s >= latest_s) {
     book.answer.lines.push_back({"Would fit", "a timer of at least " + analysis::time_said(latest_s) +
-                                                  ", or a lost quorum: the clients did not recover during "
-                                                  "the fault. A longer drill can measure the timer"});
+                                                  ", or a lost quorum. The clients did not recover during "
+                                                  "the fault. Run a longer drill to measure the timer"});
     return;
   }
   analysis::Sheet sheet{
       .key = "fits",
       .title = {},
-      .method = "by bisection; with each setting alone, the log agrees",
+      .method = "found by bisection; each setting on its own makes the forecast agree with the log",
       .columns = {{"setting", "", ""}, {"value", "", "s"}, {"client_timer", "", "s"}, {"line", "", ""}},
       .rows = {},
       .notes = {}};
@@ -139,15 +138,16 @@ void add_fits(const Source& source, const Drill& drill, const DrillForecast& for
   std::vector<analysis::AnswerLine>& lines = book.answer.lines;
   if (fits.empty())
     lines.push_back({"Would fit",
-                     "no single timer. Check which servers failed, which of them led, and whether any client "
-                     "was connected to them"});
+                     "no single timer. Check which servers failed, which of them were leaders, and whether "
+                     "any client was connected to them"});
   if (!fits.empty() && fits.front().timer_s > 0)
     lines.push_back(
-        {"Would fit", fmt::format("clients that leave the victim after up to {}; the scenario has {}",
-                                  analysis::time_said(fits.front().timer_s),
-                                  forecast.timer().most >= clients::forever
-                                      ? "no limit"
-                                      : analysis::time_said(seconds(forecast.timer().most)))});
+        {"Would fit",
+         fmt::format("clients that disconnect from the victim after up to {} (the scenario has {})",
+                     analysis::time_said(fits.front().timer_s),
+                     forecast.timer().most >= clients::forever
+                         ? "no limit"
+                         : analysis::time_said(seconds(forecast.timer().most)))});
   for (const FittedSetting& fit : fits) {
     lines.push_back({&fit == &fits.front() ? "Setting" : "Or", scenario_line(fit)});
     sheet.rows.push_back({{path + '.' + fit.path},
@@ -156,7 +156,7 @@ void add_fits(const Source& source, const Drill& drill, const DrillForecast& for
                           {scenario_line(fit)}});
   }
   if (!fits.empty())
-    lines.push_back({"Cause", "not known: check the real setting before you put such a line under '" +
+    lines.push_back({"Cause", "unknown. Check the real setting before you add such a line under '" +
                                   analysis::plain(path) + "'"});
   book.sheets.push_back(std::move(sheet));
 }
@@ -171,7 +171,7 @@ std::string not_judged_said(const Drill& drill, const Observation& seen) {
   if (later > 0)
     all.push_back(analysis::number_of(static_cast<std::size_t>(later), "later request", "later requests") +
                   " that failed or waited");
-  if (seen.end_s < drill.fault_s()) all.emplace_back("the rest of the fault, which the log lacks");
+  if (seen.end_s < drill.fault_s()) all.emplace_back("the rest of the fault, which is missing from the log");
   return fmt::to_string(fmt::join(all, "; "));
 }
 
@@ -184,7 +184,7 @@ DrillAnswer planned_drill(const Scenario& scenario, const Drill& drill, const Dr
   all.book.answer.alarms = drill_dangers(scenario, drill, forecast);
   all.book.answer.sentences = {all.recovery.median_s > 0 ? "The clients should recover after " +
                                                                analysis::said(all.recovery.median_s) + " s."
-                                                         : "The clients should notice nothing."};
+                                                         : "The clients should not notice the fault."};
   if (clients_give_up(scenario, forecast))
     all.book.answer.sentences = {"The clients will not recover by themselves."};
   for (std::string& caveat : drill_caveats(drill, forecast, sampling))
@@ -204,11 +204,11 @@ DrillAnswer observed_drill(const Source& source, const Drill& drill, const Drill
       !untested.empty() && all.agreement == Agreement::agrees)
     answer.sentences.push_back(untested);
   if (all.agreement == Agreement::differs) add_fits(source, drill, forecast, seen, all.book);
-  std::string log =
-      fmt::format("{} requests; {} failed, and {} waited over {:.2g} s", analysis::grouped(seen.requests),
-                  analysis::grouped(seen.failed), analysis::grouped(seen.late), seen.late_s);
+  std::string log = fmt::format("{} requests, of which {} failed and {} waited over {:.2g} s",
+                                analysis::grouped(seen.requests), analysis::grouped(seen.failed),
+                                analysis::grouped(seen.late), seen.late_s);
   if (seen.fault_at_s) {
-    log += fmt::format("; the fault is at second {:.1f}", *seen.fault_at_s);
+    log += fmt::format(". The fault begins at second {:.1f}", *seen.fault_at_s);
     const std::string limit = seen.is_cut_short ? "at least " : "";
     if (seen.doubt.empty() || all.agreement == Agreement::differs)
       answer.table.rows.push_back({"Observed", limit + analysis::said(seen.figures.recovery_s) + " s",

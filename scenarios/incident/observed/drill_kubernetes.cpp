@@ -30,7 +30,7 @@ spec:
 ```
 
 Check that these pods are the victims, and that they run where you expect them. Then start the drill.
-The commands stop if a pod does not exist, and remove an earlier drill.
+The commands stop if a pod does not exist, and they remove any earlier drill.
 
 ```sh
 kubectl -n NAMESPACE get pod -o wide {pods} &&
@@ -44,8 +44,8 @@ To abort, and to clean up afterwards, run `kubectl delete -f nines-drill.yaml`.
 )";
 
 constexpr const char* freeze_on_node =
-    R"(Chaos Mesh cannot freeze a process. Run the commands for Linux on the node of {}, with the number that
-the server's process has there. {}Use a shell of the node itself, because a job in a debug container
+    R"(Chaos Mesh cannot freeze a process. Run the commands for Linux on the node of {}, with the process ID
+that the server has on that node. {}Use a shell on the node itself, because a job in a debug container
 ends with that container. If a liveness probe fails meanwhile, Kubernetes restarts the server, and the fault
 ends early.
 )";
@@ -65,10 +65,11 @@ ChaosAction chaos_action(const Drill& drill, const std::string& container) {
   if (drill.symptom() == world::Symptom::silence)
     return {
         "NetworkChaos", "  action: partition\n  direction: both" + duration,
-        fmt::format("This drops all packets of the pods, unless they use `hostNetwork`.{}\nThe node stays "
-                    "ready, so only the pod's probe takes it out of a Service.\n{}",
-                    does.stops ? " Clients and peers see what they see of a dead\nmachine, but the "
-                                 "process keeps running, so this does not test its restart."
+        fmt::format("This drops all packets of the pods, unless they use `hostNetwork`.{}\n"
+                    "The node stays ready, so only the pod's own probe can remove the pod from a Service.\n"
+                    "{}",
+                    does.stops ? " To clients and peers this looks like a dead\n"
+                                 "machine, but the process keeps running, so its restart is not tested."
                                : "",
                     ends)};
   // It swaps the images, so the kubelet stops the containers (controllers/chaosimpl/podchaos/podfailure).
@@ -78,12 +79,14 @@ ChaosAction chaos_action(const Drill& drill, const std::string& container) {
             "down.\n" +
                 ends};
   // It sends SIGKILL (pkg/chaosdaemon/crclients). pod-kill deletes the pod, which sends SIGTERM.
-  return {"PodChaos", "  action: container-kill\n  containerNames: [" + container + ']',
-          fmt::format("This kills the server once, with SIGKILL. Kubernetes restarts its container at once, "
-                      "so the server is not down for\n{:.0f} s. In the comparison below, give the time until "
-                      "it ran again as `--for`, at least 5 s.",
-                      drill.fault_s()),
-          true};
+  return {
+      "PodChaos", "  action: container-kill\n  containerNames: [" + container + ']',
+      fmt::format(
+          "This kills the server once, with SIGKILL. Kubernetes restarts its container at once, so the "
+          "server is not down for\n"
+          "{:.0f} s. In the comparison below, set `--for` to the time that the restart took (at least 5 s).",
+          drill.fault_s()),
+      true};
 }
 
 // Without Helm values, each region is assumed to have one StatefulSet, whose pods count from 0.
@@ -94,7 +97,7 @@ std::string pod_of(std::size_t broker, const std::vector<RegionId>& regions, con
 
 const char* names_said(const DrillPods& pods, const ChaosAction& action) {
   if (!pods.names.empty())
-    return "Replace `NAMESPACE`. The pods have the names that the values of `--helm` create.";
+    return "Replace `NAMESPACE`. The pod names match the Helm values that `--helm` writes.";
   return action.names_container ? "Replace `NAMESPACE`, `CONTAINER` and the names of the pods."
                                 : "Replace `NAMESPACE` and the names of the pods.";
 }

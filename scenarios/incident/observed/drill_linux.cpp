@@ -41,8 +41,8 @@ timeout 30 sh -c 'until test -e "$DRILL/active"; do sleep 0.1; done' ||
 echo "The fault has begun, and ends in {length} s.")
 ```
 
-The job is a service of systemd, so it goes on if you log out or lose your connection. Without systemd,
-it is a background process. To abort, run `rm /run/nines-drill-*/active`, which ends the fault at once.
+The job runs as a systemd service, so it continues if you log out or lose your connection. Without systemd,
+it runs as a background process. To abort, run `rm /run/nines-drill-*/active`, which ends the fault at once.
 )";
 
 // The kernel removes the ports from the set even if the job is killed.
@@ -94,13 +94,14 @@ std::string linux_steps(const Drill& drill) {
   ShellVariables variables;
   std::string checks, drop, signal, undo;
   if (!does.cuts) {
-    variables.add("PID", "the server's process");
+    variables.add("PID", "the server's process ID");
     checks += "test \"$PID\" -gt 1; kill -0 \"$PID\"\n";  // 0 and -1 stand for many processes.
     signal = fmt::format("kill -{} \"$PID\"\n", does.pauses ? "STOP" : does.planned ? "TERM" : "KILL");
   }
   if (drill.symptom() == world::Symptom::silence) {
-    variables.add("PORTS",
-                  "its ports for clients and peers (with commas; all programs on that machine lose them)");
+    variables.add(
+        "PORTS",
+        "its client and peer ports (comma-separated, and blocked for every process on that machine)");
     checks +=
         "nft --check \"table inet nines_drill { set ports { type inet_service; elements = { $PORTS }; }; "
         "}\"\n";

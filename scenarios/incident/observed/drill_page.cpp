@@ -63,7 +63,7 @@ class ShareChart {
     return fmt::format(
         R"(<svg viewBox="0 0 900 330" role="img" aria-label="The share of the requests that fail or wait">{}
 <text y="16" font-weight="bold">Requests that fail or wait</text><text x="880" y="325" text-anchor="end">seconds after the fault</text>
-<text x="300" y="16" class="predicted">- - predicted; shaded: range of the recovery</text><text x="880" y="16" text-anchor="end" class="observed">{}</text>
+<text x="300" y="16" class="predicted">- - predicted; shaded: recovery range</text><text x="880" y="16" text-anchor="end" class="observed">{}</text>
 <rect class="predicted" opacity=".13" x="{:.1f}" y="40" width="{:.1f}" height="240"/>
 <path class="observed" d="{}"/><path class="predicted" d="{}"/></svg>)",
         axes(), observed.empty() ? "" : "— observed", low, x(answer_.recovery.high_s) - low, observed,

@@ -50,13 +50,12 @@ std::uint32_t servers_used_in_turn(const Scenario& scenario, const world::Option
 Result<Drill> drill_of(const Scenario& scenario, Incident incident) {
   const char* const known =
       "there is no drill for this fault. A drill stops, freezes or cuts off one broker, node, zone or "
-      "region. "
-      "It slows nothing down, and fills or destroys no disk. Use --fault broker-crash, process-pause, "
-      "node-loss or zone-outage, or leave out --drill and --observed to simulate the fault";
+      "region. It cannot slow anything down, or fill or destroy a disk. Use --fault broker-crash, "
+      "process-pause, node-loss or zone-outage, or leave out --drill and --observed to simulate the fault";
   if (incident.script.size() != 1 || incident.script.front().on.size() != 1) return fail(Place{}, known);
   failure::ScriptedFault& fault = incident.script.front();
   if (fault.duration < 5s || fault.duration > 1h)
-    return fail(Place{}, "a drill lasts from 5 s to an hour, such as --for 5min");
+    return fail(Place{}, "a drill must last between 5 s and 1 h, for example --for 5min");
   const world::Options world = world_of(scenario, incident);
   const auto leader = std::ranges::find(leader_places, fault.on.front(), &LeaderPlace::name);
   const auto follower = std::ranges::find(follower_places, fault.on.front(), &LeaderPlace::name);

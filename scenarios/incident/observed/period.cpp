@@ -54,7 +54,7 @@ std::string rarity_said(const ObservedPeriod& period, const PeriodVerdict& verdi
   const auto one_in = [&](double share, const char* what) {
     if (share * static_cast<double>(period.simulated.size()) < 1)
       return fmt::format("none of {} simulated periods {}", analysis::grouped(period.simulated.size()), what);
-    return share > 0.5 ? std::string("that is usual")
+    return share > 0.5 ? std::string("that is typical")
                        : fmt::format("one {} in {} {}", noun, analysis::said(std::round(1 / share)), what);
   };
   if (verdict.as_many < unusual_share && verdict.as_long >= unusual_share)
@@ -80,8 +80,8 @@ Result<PeriodOutages> outages_in(const IncidentLog& log, Duration window, Durati
   const Place place{log.file, 0, 0};
   if (log.subject == IncidentLog::Subject::elements && log.elements.size() > 1)
     return fail(place,
-                "this log has the faults of several machines, and --observed needs the outages of one "
-                "cluster. Choose it with --where, or use 'nines fit'");
+                "this log contains the faults of several machines, but --observed needs the outages of one "
+                "cluster. Select the cluster with --where, or use 'nines fit'");
   std::vector<IncidentRecord> all = log.records;
   for (IncidentRecord& one : all) one.element.clear();
   const auto [first, last] = std::ranges::minmax_element(all, {}, &IncidentRecord::start);
@@ -138,7 +138,7 @@ Result<void> add_forecast(const Source& source, int jobs, ObservedPeriod& period
                   {.first = period.simulated.size(), .replications = more, .jobs = jobs});
     if (done.broken.empty()) return {};
     return tl::unexpected(
-        Errors{{{}, "a replication broke an invariant of nines itself: " + done.broken.front().what}});
+        Errors{{{}, "a replication violated an internal invariant of nines: " + done.broken.front().what}});
   };
   const Result<void> added = add(std::max(fewest_periods, periods));
   return added && verdict_on(period.seen, period.simulated).is_close ? add(4 * period.simulated.size())
@@ -162,9 +162,9 @@ analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdic
   book.title = book.answer.title = fmt::format("{}: the outages of {}", analysis::plain(period.scenario),
                                                time_said(seconds(period.window)));
   book.verdict = word(verdict.agreement);
-  book.answer.sentences = {
-      fmt::format("{}; {} were expected; {}.", seen, time_said(expected_s), rarity_said(period, verdict)),
-      headline_of(verdict.agreement)};
+  book.answer.sentences = {fmt::format("{}, compared with an expected {} ({}).", seen, time_said(expected_s),
+                                       rarity_said(period, verdict)),
+                           headline_of(verdict.agreement)};
   if (verdict.has_many_short)
     book.answer.alarms.push_back(fmt::format(
         "The log has {} in short outages, far more than predicted. To count them, lower --shortest.",
@@ -172,13 +172,13 @@ analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdic
   else if (verdict.agreement == Agreement::undecided)
     book.answer.sentences.back() += " The log fits the forecast, but is too short to confirm it.";
   book.answer.lines = {
-      {"Forecast",
-       fmt::format("{} outages on average; 19 of 20 periods have at most {}, and at most {} ({} simulated)",
-                   said(mean_over(all, count)), said(percentile_over(all, count, 0.95)),
-                   time_said(percentile_over(all, down, 0.95)), analysis::grouped(all.size()))},
+      {"Forecast", fmt::format("{} outages on average. 95 % of periods have at most {} outages and at most "
+                               "{} of downtime ({} periods simulated)",
+                               said(mean_over(all, count)), said(percentile_over(all, count, 0.95)),
+                               time_said(percentile_over(all, down, 0.95)), analysis::grouped(all.size()))},
       {"Left out",
        fmt::format(
-           "outages below {} (--shortest): {} of the forecast's {}{}",
+           "outages shorter than {} (--shortest), which make up {} of the forecast's {}{}",
            analysis::exact_time_said(seconds(period.shortest)), time_said(unlogged_s),
            time_said(expected_s + unlogged_s),
            period.seen.unlogged_s > 0 ? ", and " + time_said(period.seen.unlogged_s) + " of the log" : "")},
@@ -199,7 +199,7 @@ analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdic
   book.sheets = {
       {.key = "figures",
        .title = {},
-       .method = "97 % of the simulated periods lie between low and high, at the scenario's own rates",
+       .method = "97 % of the simulated periods lie between low and high, at the scenario's failure rates",
        .columns = {{"figure", "", ""},
                    {"unit", "", ""},
                    {"observed", "", "see unit"},

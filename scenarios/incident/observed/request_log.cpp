@@ -37,7 +37,8 @@ class RequestReader {
   bool add(const CsvTable& table, const CsvRecord& row) {
     if (log_.requests.empty() && !choose_columns(table, row)) return false;
     if (log_.requests.size() == request_log_most_rows)
-      return refuse(row.line, "more than 2 million requests; keep only the minutes of the drill");
+      return refuse(row.line,
+                    "the log has more than 2 million requests. Keep only the minutes around the drill");
     const std::string& result = row.fields[result_];
     if (result.empty() && !names_errors(result_name_))
       return refuse(row.line, result_, "ok, or the name of an error");
@@ -54,15 +55,17 @@ class RequestReader {
   }
 
   Result<RequestLog> finish() {
-    if (errors_.empty() && log_.requests.empty()) refuse(0, "the log has no request");
+    if (errors_.empty() && log_.requests.empty()) refuse(0, "the log contains no requests");
     if (!errors_.empty() || !set_times() || !set_results()) return fail(errors_);
     std::ranges::stable_sort(log_.requests, {}, &LoggedRequest::sent_s);
     if (!(log_.requests.back().sent_s <= seconds(24h)))
       refuse(0,
-             "the log covers more than a day; keep only the drill, or name the unit of its times: "
-             "--dates milliseconds");
+             "the log covers more than a day. Keep only the drill, or give the unit of its timestamps, for "
+             "example --dates milliseconds");
     else if (are_times_rounded())
-      refuse(0, "the times have lost their seconds, perhaps in a spreadsheet; use the original file");
+      refuse(0,
+             "the timestamps have no seconds, perhaps because a spreadsheet removed them. Use the original "
+             "file");
     if (!errors_.empty()) return fail(errors_);
     log_.clients = static_cast<std::uint32_t>(clients_.size());
     return std::move(log_);
@@ -102,8 +105,8 @@ class RequestReader {
           {columns_.element == usual.element ? 0 : client_, "client", "client"}})
       if (column == names.size())
         refuse(table.line,
-               fmt::format("the header needs a column '{}'; if it has another name: --column {}=NAME", name,
-                           role));
+               fmt::format("the header needs a column '{}'. If it has another name, use --column {}=NAME",
+                           name, role));
     if (!errors_.empty()) return false;
     cells_.separator = table.separator;
     cells_.sent = {sent, names[sent]};
@@ -186,7 +189,7 @@ class RequestReader {
 Result<RequestLog> read_requests_log(std::string saved, const std::string& file,
                                      const IncidentColumns& columns) {
   if (saved.size() > request_log_most_bytes)
-    return fail(Place{file, 0, 0}, "more than 250 MiB; keep only the minutes of the drill");
+    return fail(Place{file, 0, 0}, "the log is larger than 250 MiB. Keep only the minutes around the drill");
   RequestReader reader(file, columns);
   {
     // The text is freed before the times are read.
@@ -197,7 +200,7 @@ Result<RequestLog> read_requests_log(std::string saved, const std::string& file,
                              [&](const CsvTable& head, CsvRecord& row) { return reader.add(head, row); });
     if (!table && !text.ends_with('\n') &&
         table.error().back().place.line == std::ranges::count(text, '\n') + 1)
-      table.error().back().what += "; if the last line was cut off, delete it";
+      table.error().back().what += ". If the last line was cut off, delete it";
     if (!table) return fail(table.error());
   }
   return reader.finish();

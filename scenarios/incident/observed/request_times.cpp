@@ -118,7 +118,7 @@ class RequestTimeReader {
     for (std::size_t row = 0; row < column.cells.size(); ++row) {
       if (column.cells[row].empty()) continue;
       std::optional<Value> value = read_cell(column.cells[row], cells_.lines[row]);
-      if (!value) return wrong(column, row, "a time as in the rows above");
+      if (!value) return wrong(column, row, "a time in the same format as the rows above");
       all.push_back(*std::move(value));
     }
     return all;
@@ -144,8 +144,8 @@ class RequestTimeReader {
     if (&column == &cells_.sent && !columns_.dates && may_be_days(*numbers))
       return refuse(
           cells_.lines.front(),
-          fmt::format("column {}: are these times days, as spreadsheets number them, or seconds? As "
-                      "seconds, they span less than a second. Use '--dates day-numbers' or '--dates seconds'",
+          fmt::format("column {}: are these times spreadsheet day numbers or seconds? As seconds, they span "
+                      "less than a second. Use '--dates day-numbers' or '--dates seconds'",
                       column.index + 1));
     const double factor = unit_s.value_or(unit_of_timestamp(std::ranges::max(*numbers)));
     for (double& number : *numbers) number *= factor;
@@ -215,12 +215,12 @@ class RequestTimeReader {
     for (std::size_t row = 0, next = 0; row < all.size(); ++row) {
       if (column.cells[row].empty()) continue;
       if (has_numbers != (ends->kind == TimeColumn::Kind::numbers))
-        return wrong(column, row, "an end that is written like the start");
+        return wrong(column, row, "an end time in the same format as the start time");
       const double wait_s = ends->times_s[next++] - sent.times_s[row];
       // Each column of dates or times of day counts from a midnight of its own.
       all[row] = std::round(1e6 * (has_numbers ? wait_s : std::remainder(wait_s, drill_day_s))) / 1e6;
       if (!(all[row] >= 0 && all[row] <= drill_day_s))
-        return wrong(column, row, "an end after the start, within a day");
+        return wrong(column, row, "an end time within a day after the start time");
     }
     return all;
   }
@@ -249,7 +249,7 @@ class RequestTimeReader {
         if (!unit_s && *number != 0)
           return refuse(
               cells_.lines[row],
-              "the latency has no unit: call its column latency_s or latency_ms, or add --duration-unit ms");
+              "the latency has no unit. Name its column latency_s or latency_ms, or add --duration-unit ms");
         all[row] = *number * unit_s.value_or(1);
       } else if (!text.empty()) {
         all[row] = seconds(read_length(text).value_or(-1s));

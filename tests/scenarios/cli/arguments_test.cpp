@@ -122,7 +122,7 @@ TEST(Arguments, TheCanonicalLineCanBeReadAgain) {
 TEST(Arguments, AWrongValueIsReportedWithWhatIsRight) {
   EXPECT_EQ(refused({"run", "x", "--jobs", "0"}), "--jobs needs a number from 1 to 1,024, not '0'");
   EXPECT_EQ(refused({"cost", "x", "--as-of", "2026-02-30"}), "--as-of needs a day such as 2026-07-20, not '2026-02-30'");
-  EXPECT_EQ(refused({"compare", "x", "y", "--method", "rare"}), "--method knows simulate, exact and auto, not 'rare'");
+  EXPECT_EQ(refused({"compare", "x", "y", "--method", "rare"}), "--method accepts simulate, exact and auto, not 'rare'");
   EXPECT_EQ(refused({"sweep", "x", "--shard", "3/2"}), "--shard needs K/N, the K-th of N parts, such as 1/3, not '3/2'");
   EXPECT_TRUE(refused({"run", "x", "--out="}).starts_with("--out needs FILE: "));
 }

@@ -46,7 +46,7 @@ TEST(Shrinking, TakesAwayWhatDoesNotMatter) {
   EXPECT_EQ(outcome.finding->property, "liveness");
   const Plan small = shrink(plan, *outcome.finding, 500);
   EXPECT_TRUE(small.actions.empty());
-  EXPECT_NE(story_of(small, 50).find("the others stop for good"), std::string::npos);
+  EXPECT_NE(story_of(small, 50).find("the other members stop permanently"), std::string::npos);
 }
 
 TEST(Shrinking, EndsWhenItIsToldTo) {

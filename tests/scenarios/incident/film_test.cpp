@@ -41,7 +41,7 @@ const Film::Event& event(const Film& film, const std::string& words, Instant fro
 TEST(Film, ShowsHowZeebeReplacesAPrimaryThatCrashed) {
   const Film crash = film("camunda-three-zones", {{.at = 5s, .mode = "stop", .on = {"cluster/0"}, .duration = 15s}});
   const char* story[] = {"Broker 0 crashes",
-                         "waits, because another broker has the first turn",
+                         "waits, because another broker has a higher priority",
                          "Broker 1 asks the others",
                          "Broker 2 would vote for broker 1",
                          "Broker 1 starts term 2",
@@ -95,9 +95,9 @@ TEST(Film, DescribesTheLossOfAMajority) {
 // The broker with the second turn waits for two timeouts of 2.5 s, so it starts the election after 5 s.
 TEST(Film, SaysWhenTheTurnOfAWaitingBrokerComes) {
   const Film crash = film("camunda-three-zones", {{.at = 5s, .mode = "stop", .on = {"cluster/0"}, .duration = 15s}}, 12s);
-  const Film::Event& waits = event(crash, "waits, because another broker has the first turn");
+  const Film::Event& waits = event(crash, "waits, because another broker has a higher priority");
   const bool is_next = waits.text.starts_with("Broker 1");
-  EXPECT_NE(waits.why.find(is_next ? "with the second timeout" : "with the third timeout"), std::string::npos) << waits.text << waits.why;
+  EXPECT_NE(waits.why.find(is_next ? "at the second timeout" : "at the third timeout"), std::string::npos) << waits.text << waits.why;
   EXPECT_EQ(waits.partition, 1);
   EXPECT_EQ(event(crash, "Broker 0 crashes").partition, 0);
 }
@@ -202,14 +202,14 @@ TEST(Replay, ShowsAnOutageOfARun) {
     const std::string again = "lients can use partition " + std::to_string(outage.partition.index() + 1) + " again";
     const Instant end = std::min(at(5s), outage.start) + (outage.end - outage.start);
     EXPECT_EQ(event(*film, again).at, end);
-    EXPECT_TRUE(film->subtitle.ends_with(" of replication 3")) << film->subtitle;
+    EXPECT_TRUE(film->subtitle.ends_with(" into replication 3")) << film->subtitle;
   }
 }
 
 TEST(Replay, RefusesAnOutageThatThisProgramDoesNotSimulate) {
   const auto film = replay(library("camunda-three-zones"), {0, 0, 1000s, 1005s});
   ASSERT_FALSE(film);
-  EXPECT_EQ(film.error().front().what, "this program simulates another history than the run had");
+  EXPECT_EQ(film.error().front().what, "this version of nines simulates different events than the original run");
 }
 
 // "r/" is also the end of "cluster/", and must stay there.
@@ -218,13 +218,13 @@ TEST(Film, ShortensNamesAndNothingElse) {
       {"topology.regions", "[{name: r, zones: [a, b, c]}]"}, {"topology.nodePools.brokers.zones", "r/*"}, {"catalogs.prices", "none"}};
   const Film crash = film("camunda-three-zones", {{.at = 1s, .mode = "stop", .on = {"cluster/0"}, .duration = 1s}}, 3s, names);
   EXPECT_EQ(crash.title, "Broker 0 crashes");
-  EXPECT_EQ(event(crash, "Broker 0 crashes").why.find("with it"), std::string::npos);
+  EXPECT_EQ(event(crash, "Broker 0 crashes").why.find("as a result"), std::string::npos);
   const Film zone = film("camunda-three-zones", {{.at = 1s, .mode = "stop", .on = {"r/a"}, .duration = 1s}}, 3s, names);
   EXPECT_EQ(zone.title, "Zone a is lost");
-  event(zone, "Broker 0 stops with it. Partition 1 loses its leader.");
+  event(zone, "Broker 0 stops as a result. Partition 1 loses its leader.");
   const Film all = film("camunda-three-zones", {{.at = 1s, .mode = "stop", .on = {"cluster"}, .duration = 1s}}, 3s, names);
   EXPECT_EQ(all.title, "The cluster is lost");
-  event(all, "Brokers 0, 1 and 2 stop with it. All partitions lose the quorum");
+  event(all, "Brokers 0, 1 and 2 stop as a result. All partitions lose the quorum");
 }
 
 }  // namespace film_test

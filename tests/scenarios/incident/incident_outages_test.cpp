@@ -53,7 +53,7 @@ constexpr const char* etcd = "profile: etcd-3.6, brokers: 5, partitions: 1, load
 // The answer was "Outage none", and it described the recovery from the first fault.
 TEST(PartialOutage, NamesThePartitionsThatLoseTheirQuorumWithTheSecondFault) {
   const History h(ranges, "{length: 3min, script: [{at: 20s, fault: stop, on: broker-0}, {at: 1min, fault: stop, on: broker-1}]}");
-  EXPECT_EQ(h.line("Outage"), "2 of 6 ranges stop for 2 min, from 1:00 to the end (numbers 1 and 6)");
+  EXPECT_EQ(h.line("Outage"), "2 of 6 ranges stop for 2 min, starting at 1:00 and lasting to the end (numbers 1 and 6)");
   EXPECT_EQ(h.line("Recovery"), "not back to normal by the end");
   EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)), HasSubstr("At 0:20 broker cluster/0 crashes, for good."));
 
@@ -92,8 +92,9 @@ TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
                   "{length: 4min, script: [{at: 20s, fault: hung-disk, on: broker-1, for: 150s}]}");
   EXPECT_THAT(
       h.line("Outage"),
-      ContainsRegex("^1[5-9] % of the writes fail for .*: 1 of 6 ranges answers nothing \\(number 2\\), because a leader or its disk stands still$"));
-  EXPECT_THAT(h.line("Recovery"), ContainsRegex("^normal only .* the end of the fault$"));
+      ContainsRegex(
+          "^1[5-9] % of the writes fail for .*, and 1 of 6 ranges is unresponsive \\(number 2\\), because a leader or its disk stands still$"));
+  EXPECT_THAT(h.line("Recovery"), ContainsRegex("^back to normal only .* the end of the fault$"));
   const Film film = film_of(h.scenario, h.played);
   EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(),
                           [](const Film::Event& event) { return event.text.starts_with("A leader or its disk stands still"); }));
@@ -101,14 +102,14 @@ TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
 
 TEST(PartialOutage, AnOutageOfTheWholeClusterIsSaidOnce) {
   const History h(ranges, "{length: 2min, script: [{at: 20s, fault: stop, on: cluster, for: 1min}]}");
-  EXPECT_THAT(h.line("Outage"), testing::AllOf(HasSubstr("without any answer"), Not(HasSubstr(";"))));
+  EXPECT_THAT(h.line("Outage"), testing::AllOf(HasSubstr("without any response"), Not(HasSubstr(". Also, "))));
 }
 
 TEST(PartialOutage, AFaultThatHitsNoBrokerIsNone) {
   const History h("profile: cockroachdb, brokers: 3, partitions: 3, load: {appends: 20/s}",
                   "{length: 1min, script: [{at: 20s, fault: stop, on: nodes-5}]}");
   EXPECT_THAT(h.line("Outage"), StartsWith("none"));
-  EXPECT_THAT(h.line("Recovery"), StartsWith("not needed"));
+  EXPECT_THAT(h.line("Recovery"), StartsWith("none needed"));
 }
 
 // Each second has `per_s` commands. `count` sets how many of them fail.

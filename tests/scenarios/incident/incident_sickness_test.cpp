@@ -79,7 +79,7 @@ TEST(SickBroker, ASlowCpuCausesBackPressureButNoElection) {
   EXPECT_GT(h.between(10s, 50s).retried, 100U);
   EXPECT_NEAR(h.completed(60s, 100s), 1, 0.01);
   EXPECT_EQ(h.between(70s, 100s).retried, 0U);
-  EXPECT_THAT(h.line("Slow CPU"), HasSubstr("10 % of the CPU time is left (assumed); it keeps leading 1 of 3"));
+  EXPECT_THAT(h.line("Slow CPU"), HasSubstr("10 % of the CPU time is left (assumed). The server keeps leading 1 of 3"));
 }
 
 TEST(SickBroker, AQueueDrainsAtFullSpeedAfterASlowCpu) {
@@ -95,8 +95,8 @@ TEST(SickBroker, ASlowLeaderMattersMoreThanASlowFollowerAndStays) {
   EXPECT_FALSE(leader.elects());
   EXPECT_GT(leader.latency_during().p50, 6 * 100ms);  // Each of the six entries of an instance waits.
   EXPECT_LT(follower.latency_during().p99, 100ms);
-  EXPECT_THAT(leader.line("Slow disk"), HasSubstr("100 ms longer (assumed); it stays the leader"));
-  EXPECT_THAT(follower.line("Slow disk"), HasSubstr("it only follows"));
+  EXPECT_THAT(leader.line("Slow disk"), HasSubstr("100 ms longer (assumed). The server stays the leader"));
+  EXPECT_THAT(follower.line("Slow disk"), HasSubstr("is only a follower"));
 }
 
 TEST(SickBroker, AFollowerOfEtcdDelaysOnlyItsOwnClients) {

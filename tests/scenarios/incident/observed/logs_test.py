@@ -103,10 +103,10 @@ class Observed(unittest.TestCase):
         self.nines(f"{NATS} --fault-at 60s", 4, plain(requests((60, 87), (105, 200), waits=True)))
 
     def test_wrong_logs_name_the_cause(self):
-        for log, cause in (("", "empty file"), (HEADER, "no request"), (f"1,{SECRET}\n2,x", "'sent_s'"), ('{"url": "hunter2"}', "expected CSV"),
+        for log, cause in (("", "the file is empty"), (HEADER, "no request"), (f"1,{SECRET}\n2,x", "'sent_s'"), ('{"url": "hunter2"}', "expected CSV"),
                            (f"{HEADER}\n{SECRET},1,ok,1", "column 1"), (f"{HEADER}\n1,{SECRET},ok,1", "column 2"),
                            (f"{HEADER}\n1,1", "2 fields"), ("time,latency,result\n1,1,ok", "no unit"),
-                           ("timeStamp,elapsed,success\n" + "1.79883E+12,5,true\n" * 200, "lost their seconds")):
+                           ("timeStamp,elapsed,success\n" + "1.79883E+12,5,true\n" * 200, "have no seconds")):
             self.assertIn(cause, self.nines(NATS, 3, log))
 
     def drill(self, options):
@@ -187,10 +187,10 @@ esac
         run = "run camunda-three-zones --window 92days --replications 300"
         log = "start,duration\n2026-10-07 09:12,20min\n2026-10-07 09:22,20min\n2026-11-01 10:00,5s\n"
         answer = self.nines(run, 7, log)
-        self.assertRegex(answer, r"30 min in 1 outage; 1\d min were expected; one quarter in \d+ is as bad")
+        self.assertRegex(answer, r"30 min in 1 outage, compared with an expected 1\d min \(one quarter in \d+ is as bad")
         self.nines(answer.split("Update the rates: nines ")[1], 0)
         self.assertIn("50 min in 2 outages", self.nines(run, 7, "Date,Downtime\n2026-11-03,38m\n2026-11-03,12m\n"))
-        self.assertIn("count as no outage", self.nines(run, 7, "start,end\n2026-11-03,2026-11-03\n"))
+        self.assertIn("are not counted as outages", self.nines(run, 7, "start,end\n2026-11-03,2026-11-03\n"))
         self.assertIn("No outage", self.nines(run, 7, "start,duration\n"))
         many = "start,duration\n" + "".join(f"2026-10-{day} 09:00,2min\n" for day in range(10, 20))
         self.assertEqual(json.loads(self.nines(run + " --format json", 4, many))["verdict"], "differs")

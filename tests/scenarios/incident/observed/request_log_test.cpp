@@ -83,8 +83,9 @@ TEST(RequestLog, DayNumbersAreAQuestion) {
 
 TEST(RequestLog, WrongTimesNameTheirPlace) {
   EXPECT_THAT(requests("start,end,result\n2,1,ok\n"),
-              HasSubstr("2:0: column 2: expected an end after the start"));
-  EXPECT_THAT(requests("start,end,result\n2,14:30:00,ok\n"), HasSubstr("written like the start"));
+              HasSubstr("2:0: column 2: expected an end time within a day after the start time"));
+  EXPECT_THAT(requests("start,end,result\n2,14:30:00,ok\n"),
+              HasSubstr("in the same format as the start time"));
   EXPECT_THAT(requests("start,end,result\n1,,late\n2,,ok\n"), HasSubstr("3:0: column 2: expected a value"));
   EXPECT_THAT(requests("time,latency_s,result\n14:30:00,1,ok\n5,1,ok\n"), HasSubstr("3:0: column 1"));
   EXPECT_THAT(requests("time,latency_s,result\n1,1,ok\n,1,ok\n"), HasSubstr("3:0: column 1"));
