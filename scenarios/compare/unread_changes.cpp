@@ -86,6 +86,11 @@ std::vector<UnreadChange> changed_files(const Basis& before, const Basis& after)
   return changed;
 }
 
+bool is_same_import(const Basis& before, const Basis& after) {
+  const auto is_equal = [](const Setting& a, const Setting& b) { return a.path == b.path && a.value == b.value; };
+  return changed_files(before, after).empty() && std::ranges::equal(before.options, after.options, is_equal);
+}
+
 }  // namespace
 
 std::vector<UnreadChange> unread_changes(const Inputs& base, const Inputs& head) {
@@ -130,6 +135,8 @@ Examined restated_values(const Source& base, const Source& head) {
 Errors new_warnings(const Source& base, const Source& head) {
   const Basis *before = base.inputs().basis.get(), *after = head.inputs().basis.get();
   if (before == nullptr || after == nullptr) return {};
+  // A stored result has the warnings in the words of its own release. The same import cannot cause a new one.
+  if ((!before->has_values || !after->has_values) && is_same_import(*before, *after)) return {};
   Errors warnings = after->warnings;
   std::erase_if(warnings, [&](const Error& warning) {
     const auto is_same = [&](const Error& old) { return gist_of_warning(old.what) == gist_of_warning(warning.what); };

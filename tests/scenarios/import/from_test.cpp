@@ -154,6 +154,17 @@ TEST(From, AStoredBasisNeedsNoFilesAndHoldsNoSecrets) {
   EXPECT_FALSE(read_stored_basis(stored.substr(0, stored.size() / 2)));
 }
 
+TEST(From, AWarningIsNotNewBecauseAStoredResultHasOtherWordsForIt) {
+  const std::string mistyped = values + std::string("  clusterSise: 3\n");
+  const Source source = on_values("", mistyped);
+  Basis earlier = *read_stored_basis(stored_text(*source.inputs().basis)).value();
+  ASSERT_THAT(earlier.warnings, Not(IsEmpty()));
+  for (Error& warning : earlier.warnings) warning.what = "an earlier release said it differently";
+  const Source stored = Source::of({.scenario = source.inputs().scenario, .basis = std::make_shared<const Basis>(earlier)}).value();
+  EXPECT_THAT(new_warnings(stored, source), IsEmpty());
+  EXPECT_THAT(new_warnings(stored, on_values("", mistyped + "  pvcSise: 1Gi\n")), Not(IsEmpty()));
+}
+
 TEST(From, ARewrittenScenarioIsComplete) {
   const Source source = on_values("load: 40/s\n");
   const Inputs& inputs = source.inputs();
