@@ -87,7 +87,7 @@ void put_solved_requests(const QuorumAnswer& solved, double free_share, const Es
   found->value = mapped(failed.value, uptime_of);
   found->low = mapped(failed.high, uptime_of);
   found->high = mapped(failed.low, uptime_of);
-  found->method = (lost.off > 0 ? "quorum approximated; beside it " : "quorum exact; beside it ") + excess.method;
+  found->method = (lost.off > 0 ? "quorum approximated; the rest: " : "quorum exact; the rest: ") + excess.method;
   found->origin = lost.off > 0 ? Origin::approximated : Origin::combined;
 }
 
@@ -109,7 +109,7 @@ void put_solved(const QuorumAnswer& solved, const Summary::Excess& excess, const
          .low = mapped(down.low, f),
          .high = mapped(down.high, f),
          .unit = {},
-         .method = (is_approximate ? "quorum approximated; beside it " : "quorum exact; beside it ") + from.method,
+         .method = (is_approximate ? "quorum approximated; the rest: " : "quorum exact; the rest: ") + from.method,
          .origin = is_approximate ? Origin::approximated : Origin::combined});
   };
   const auto falling = [&](const std::string& name, const Share& down, double (*f)(double), const Estimate& from) {

@@ -284,7 +284,7 @@ std::optional<Metric> full_disk_metric(const world::Options& options, std::size_
                 .low = share.low,
                 .high = share.high,
                 .unit = "1",
-                .method = "calculated fault by fault, with limits for stops of exports that overlap",
+                .method = "calculated fault by fault, with bounds for overlapping export outages",
                 .origin = Origin::approximated};
 }
 

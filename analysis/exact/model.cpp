@@ -94,7 +94,7 @@ inline AtomLaw law_of(const Atom& atom, const ModeMeans& mode, double start_s) {
 }
 
 std::string refusal_for(const Omitted& obstacle) {
-  return obstacle.why + "; simulate instead" + (obstacle.what == Mechanism::waiting_repairs ? ", or say 'repair: itself'" : "");
+  return obstacle.why + "; simulate instead" + (obstacle.what == Mechanism::waiting_repairs ? ", or set 'repair: itself'" : "");
 }
 
 }  // namespace

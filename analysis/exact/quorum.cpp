@@ -128,7 +128,7 @@ QuorumSolver::QuorumSolver(const Model& model, std::size_t cluster) : model_(&mo
   all_ = without_variants(unlike_, std::move(needs));
   if (all_.frontier) add_variants(all_);
   if (!all_.frontier)
-    limits_ = "the replicas of " + cluster_->name + " overlap so widely that what some or all partitions lose together is only bounded";
+    limits_ = "the replicas of " + cluster_->name + " overlap so widely that only bounds can be computed for quorum losses across partitions";
 }
 
 QuorumSolver::Part QuorumSolver::without_variants(std::vector<std::vector<std::uint32_t>> partitions, std::vector<int> needs) const {

@@ -123,21 +123,22 @@ std::size_t kind_of(const Crew& crew, const Mode& mode) {
 }
 
 Result<void> repairs_are_solved(const std::vector<Mode>& modes, const failure::Site& site) {
-  if (const auto why = unsolved_repair(modes, site)) return fail({}, *why + "; simulate instead, or say 'repair: itself'");
+  if (const auto why = unsolved_repair(modes, site)) return fail({}, *why + "; simulate instead, or set 'repair: itself'");
   return {};
 }
 
 std::optional<std::string> unsolved_repair(const std::vector<Mode>& modes, const failure::Site& site) {
   const auto refuse = [](const Mode& mode, const std::string& why) { return "the repair of " + mode.name + " waits for " + why; };
   for (const Mode& mode : modes) {
-    if (mode.repair.parts) return refuse(mode, "spare parts, and the exact method knows only repairs that wait for a crew or for people's hours");
-    if (!mode.repair.crew.empty() && keeps_hours(mode)) return refuse(mode, "a crew and for its hours, and the exact method knows only one of both");
+    if (mode.repair.parts) return refuse(mode, "spare parts, but the exact method supports only repairs that wait for a crew or for working hours");
+    if (!mode.repair.crew.empty() && keeps_hours(mode))
+      return refuse(mode, "both a crew and working hours, but the exact method supports only one of the two");
   }
   for (const Queue& queue : queues_of(modes, site)) {
     const Mode& first = *queue.modes.front();
     for (const Mode* mode : queue.modes) {
       if (mode->effect == failure::Effect::hung_disk)
-        return refuse(*mode, "people, and the exact method does not know how long a disk hangs that waits");
+        return refuse(*mode, "operators, and the exact method cannot compute how long a disk hangs in that case");
     }
     if (queue.shift) continue;
     if (is_exact(queue) ? down_together(queue) == 0 : queue.busy() > busiest) return refuse(first, "a crew that is too busy for the exact method");

@@ -77,7 +77,7 @@ File::~File() { disk_.give_up(); }  // Before the file closes and writes what it
 
 // Beside a failing disk, only a lack of memory or a mistake of ours gets here.
 void File::expect(bool ok, const std::string& what) {
-  if (!ok && trouble_.empty()) trouble_ = "HDF5 refused to make " + what;
+  if (!ok && trouble_.empty()) trouble_ = "HDF5 could not create " + what;
 }
 
 void File::group(const std::string& path) {

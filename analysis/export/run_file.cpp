@@ -34,15 +34,15 @@ struct ProcedureStep {
   const char* long_name;
 };
 constexpr ProcedureStep procedure_steps[] = {
-    {"detected", &world::Procedure::detected, "when somebody knew that it was the region"},
-    {"decided", &world::Procedure::decided, "when somebody had decided to go on without it"},
+    {"detected", &world::Procedure::detected, "when operators identified the region failure"},
+    {"decided", &world::Procedure::decided, "when operators decided to fail over"},
     {"rerouted", &world::Procedure::rerouted, "when users were sent elsewhere"},
     {"forced", &world::Procedure::forced, "when the region's brokers were removed by force"},
     {"stood_down", &world::Procedure::stood_down, "when the quorums came back before that"},
     {"writable", &world::Procedure::writable, "when every partition could be written again"},
     {"returned", &world::Procedure::returned, "when nothing kept the region's brokers from running any more"},
-    {"rejoined", &world::Procedure::rejoined, "when they were let in again"},
-    {"whole", &world::Procedure::whole, "when all of them held everything and voted"},
+    {"rejoined", &world::Procedure::rejoined, "when the region's brokers rejoined the cluster"},
+    {"whole", &world::Procedure::whole, "when all of the region's brokers had caught up and were voting"},
 };
 
 struct RestorationStep {
@@ -52,10 +52,10 @@ struct RestorationStep {
 };
 constexpr RestorationStep restoration_steps[] = {
     {"backup", &world::Restoration::backup, "when the backup that was restored had begun; negative: before the run"},
-    {"detected", &world::Restoration::detected, "when somebody knew"},
-    {"decided", &world::Restoration::decided, "when somebody had decided to go back"},
+    {"detected", &world::Restoration::detected, "when operators detected the loss"},
+    {"decided", &world::Restoration::decided, "when operators decided to restore the backup"},
     {"ready", &world::Restoration::ready, "when all machines ran"},
-    {"restored", &world::Restoration::restored, "when all brokers ran with what the backup held"},
+    {"restored", &world::Restoration::restored, "when all brokers were running with the restored data"},
     {"writable", &world::Restoration::writable, "when every partition could be written again"},
 };
 
@@ -97,7 +97,7 @@ RunFile::RunFile(LabelledFile file, const world::Options& options) : file_(std::
   down_ = column(along({"replication", "cluster"}, "downtime_s", "time in which some partition of the cluster was not writable", "s"), real, {clusters});
   beside_ = column(
       along({"replication", "cluster"}, "downtime_beside_quorum_loss_s", "part of downtime_s with all quorums and without full disks", "s"), real, {clusters});
-  down_by_mode_ = column(along({"replication", "cluster", "mode"}, "downtime_by_mode_s", "downtime_s by the mode of the fault that began it", "s"),
+  down_by_mode_ = column(along({"replication", "cluster", "mode"}, "downtime_by_mode_s", "downtime_s by the mode of the fault that caused it", "s"),
                          real, {clusters, layout.modes.size()});
   blackout_ = column(along({"replication", "cluster"}, "total_downtime_s", "time in which no partition of the cluster was writable", "s"), real, {clusters});
   partition_down_ =
@@ -185,7 +185,7 @@ void RunFile::declare_procedures(const world::Options& options) {
     steps.of.mode = file_.column(along({dimension}, group + "/mode", "mode of the fault that triggered it", "", layout.modes), Type::int16, {});
   };
   if (!options.failovers.empty()) {
-    begin(procedures_, "procedures", "procedure", "every failover to another region by people, and the way back",
+    begin(procedures_, "procedures", "procedure", "every manual failover to another region, and the failback",
           "when the quorums were lost with the region");
     procedures_.region = file_.column(along({"procedure"}, "procedures/region", "the region that was lost", "", regions), Type::int16, {});
     for (const ProcedureStep& step : procedure_steps)
@@ -193,10 +193,10 @@ void RunFile::declare_procedures(const world::Options& options) {
     procedures_.entries =
         file_.column(along({"procedure"}, "procedures/lost_entries", "acknowledged entries that no leader held after the removal", "1"), Type::int64, {});
     procedures_.time = file_.column(
-        along({"procedure"}, "procedures/lost_time_s", "of the partition that lost most: how long it takes to write as many", "s"), Type::float64, {});
+        along({"procedure"}, "procedures/lost_time_s", "time needed to write the lost entries, for the partition that lost the most", "s"), Type::float64, {});
   }
   if (options.restores.empty()) return;
-  begin(restorations_, "restorations", "restoration", "every return to a backup", "when a partition lost the disks of a majority");
+  begin(restorations_, "restorations", "restoration", "every restore of a backup", "when a partition lost the disks of a majority");
   for (const RestorationStep& step : restoration_steps)
     restorations_.at.push_back(file_.column(along({"restoration"}, std::string("restorations/") + step.name, step.long_name, "s"), Type::float64, {}));
 }
@@ -378,7 +378,7 @@ Result<void> RunFile::finish(const Provenance& from, const Metrics& metrics, con
       quorum.push_back(or_missing(check.quorum));
       gaps.push_back(or_missing(check.gaps));
     }
-    const std::string agree = "probability of so large a difference between simulation and solution: ";
+    const std::string agree = "probability of so large a difference between simulation and analytical result: ";
     file_.variable(along({"cluster"}, "self_check_quorum_p", agree + "quorum losses", "1"), reals(quorum));
     file_.variable(along({"cluster"}, "self_check_gaps_p", agree + "other downtime", "1"), reals(gaps));
   }

@@ -121,7 +121,7 @@ Result<void> read_result(const std::string& path, const std::string& kind, const
   });
   if (!is_whole) return damaged(path);
   if (is_batch) return fail(Place{}, batch_not_read(path));
-  if (!missing.empty()) return cannot("it is not " + kind + ": '" + missing + "' is not there, or not as nines run writes it");
+  if (!missing.empty()) return cannot("it is not " + kind + ": '" + missing + "' is missing or differs from what nines run writes");
   return {};
 }
 

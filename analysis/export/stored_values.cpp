@@ -88,7 +88,7 @@ void write_alarms(LabelledFile& file, const std::string& group, const std::vecto
     std::string& words = subjects.emplace_back();
     for (const std::string& subject : alarm.subjects) words += (words.empty() ? "" : " ") + subject;
   }
-  file.attributes(group, {{"title", std::string("what must be read before the figures are relied on")}});
+  file.attributes(group, {{"title", std::string("alarms to read before you rely on the figures")}});
   file.dimension(group + "/alarm", alarms.size());
   file.variable({group + "/kind", {"alarm"}, "kind of the alarm", "", {}}, kinds);
   file.variable({group + "/cluster", {"alarm"}, "name of the cluster; empty for the whole scenario", "", {}}, clusters);

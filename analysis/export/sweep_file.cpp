@@ -100,8 +100,7 @@ std::string SweepFile::name_in_file(const std::string& name) {
 Result<SweepFile> SweepFile::create(const std::string& path, const SweepShape& shape, const FileOptions& options) {
   SIM_CHECK(units_of(shape).size() == shape.metrics.size(), "a metric is listed once a unit");
   if (const auto twice = name_twice(shape))
-    return fail(Place{.file = path},
-                "cannot write '" + path + "': two things of this sweep would be called '" + *twice + "'; name the axis otherwise");
+    return fail(Place{.file = path}, "cannot write '" + path + "': two variables of this sweep would be called '" + *twice + "'; rename the axis");
   Result<LabelledFile> file = LabelledFile::create(path, options);
   if (!file) return fail(std::move(file.error()));
   return SweepFile(std::move(*file), shape);
@@ -110,14 +109,14 @@ Result<SweepFile> SweepFile::create(const std::string& path, const SweepShape& s
 SweepFile::SweepFile(LabelledFile file, const SweepShape& shape) : file_(std::move(file)), lengths_(shape.lengths()), points_(shape.points()) {
   for (const SweepDimension& dimension : shape.dimensions) dimensions_.push_back(name_in_file(dimension.name));
   for (const SweepDimension& dimension : shape.dimensions) add_dimension(dimension);
-  included_ = grid(included, "1: a point of the sweep, 0: left out by its `where`", "", Type::int8, {"left_out", "included"});
-  replications_ = grid(replications, "replications of the point", "1", Type::int64, {});
-  expectations_ = grid(expectations, "whether the point meets all that is expected", "", Type::int8,
+  included_ = grid(included, "1: a design of the sweep, 0: left out by its `where`", "", Type::int8, {"left_out", "included"});
+  replications_ = grid(replications, "replications of the design", "1", Type::int64, {});
+  expectations_ = grid(expectations, "whether the design meets every expectation", "", Type::int8,
                        {word(SweepVerdict::none), word(SweepVerdict::passed), word(SweepVerdict::failed), word(SweepVerdict::undecided)});
   if (!shape.builds.empty()) {
     std::vector<std::string> flags{"none"};
     flags.insert(flags.end(), shape.builds.begin(), shape.builds.end());
-    made_by_ = grid(made_by, "the version of nines that made the point", "", Type::int16, std::move(flags));
+    made_by_ = grid(made_by, "the version of nines that evaluated the design", "", Type::int16, std::move(flags));
   }
   series_.reserve(shape.metrics.size());
   for (const SweepMetric& metric : shape.metrics) add_metric(metric, has_several_units(shape, metric));
@@ -210,7 +209,7 @@ void SweepFile::put_alarms(std::uint64_t point, const std::vector<Alarm>& alarms
   for (const Alarm& alarm : alarms) {
     if (alarm_rows_++ == 0) {
       file_.group("point_alarms");
-      alarm_point_ = file_.column({"point_alarms/point", {"raised"}, "number of the point; the last axis varies fastest", "", {}}, Type::int64, {});
+      alarm_point_ = file_.column({"point_alarms/point", {"raised"}, "number of the design; the last axis varies fastest", "", {}}, Type::int64, {});
       alarm_index_ = file_.column({"point_alarms/index", {"raised"}, "index along `alarm`", "", {}}, Type::int32, {});
     }
     const auto [known, is_new] = alarms_.try_emplace({alarm.kind, alarm.cluster, alarm.text}, static_cast<std::int64_t>(alarms_.size()));
@@ -221,7 +220,7 @@ void SweepFile::put_alarms(std::uint64_t point, const std::vector<Alarm>& alarms
   }
   for (const Alarm::Kind kind : kinds) {
     if (!alarm_kinds_.contains(kind))
-      alarm_kinds_[kind] = grid("alarm." + std::string(key_of(kind)), "whether the point has this alarm", "", Type::int8, {"no", "yes"});
+      alarm_kinds_[kind] = grid("alarm." + std::string(key_of(kind)), "whether the design has this alarm", "", Type::int8, {"no", "yes"});
     file_.put(alarm_kinds_[kind], point, std::int64_t{1});
   }
 }
@@ -274,7 +273,7 @@ void SweepFile::add(const SweepStandings& standings) {
   verdicts.insert(verdicts.end(), standings.verdicts.begin(), standings.verdicts.end());
   const auto verdict = grid(design_verdict, "the verdict on the design, from its expectations and alarms", "", Type::int8, std::move(verdicts));
   const auto frontier = grid(design_frontier, "whether no other design beats this one", "", Type::int8, {"no", "yes"});
-  const auto best = grid(design_best, "whether the answer recommends this design", "", Type::int8, {"no", "yes"});
+  const auto best = grid(design_best, "whether the result recommends this design", "", Type::int8, {"no", "yes"});
   const auto shortlist =
       grid(design_shortlist, "whether it is not ruled out, and no other design beats its whole scorecard", "", Type::int8, {"no", "yes"});
   for (const SweepStandings::Point& one : standings.points) {
@@ -289,7 +288,7 @@ Result<void> SweepFile::finish(const Provenance& from, const std::string& sweep_
   for (const Series& series : series_) {
     if (series.method && !series.methods_differ) file_.attributes(series.name, {{"method", *series.method}});
     if (series.methods_differ)
-      file_.attributes(series.name, {{"method", "differs between points; at the first: " + *series.method}, {"method_differs", std::string("yes")}});
+      file_.attributes(series.name, {{"method", "differs between designs; for the first: " + *series.method}, {"method_differs", std::string("yes")}});
   }
   finish_texts();
   Attributes attributes{

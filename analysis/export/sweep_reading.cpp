@@ -154,7 +154,8 @@ Result<SweepStream> stream_sweep(const std::string& path) {
   if (!is_whole) return fail(Place{}, "cannot read " + path + ": the file is damaged or incomplete");
   if (out.sweep_text == text_of_a_batch) return fail(Place{}, batch_not_read(path));
   if (!missing.empty())
-    return fail(Place{}, "cannot read " + path + ": it is not the file of a sweep: '" + missing + "' is not there, or not as nines sweep writes it");
+    return fail(Place{},
+                "cannot read " + path + ": it is not the file of a sweep: '" + missing + "' is missing or differs from what nines sweep writes");
   out.points = columns.points;
   out.each = [all = std::make_shared<const SweepColumns>(std::move(columns))](const SweepStream::Receiver& to) { each_row_in(*all, to); };
   return out;

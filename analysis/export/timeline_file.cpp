@@ -44,16 +44,16 @@ void TimelineFile::add_times(const workload::Timeline& timeline) {
   };
   times("time_end", "end of the interval, from the start of the incident", [](const workload::Interval& i) { return in_seconds(i.to); });
   counts("offered", "commands that clients sent", "1", [](const workload::Interval& i) { return i.counts.offered; });
-  counts("accepted", "commands that a leader let in", "1", [](const workload::Interval& i) { return i.counts.accepted; });
+  counts("accepted", "commands that a leader accepted", "1", [](const workload::Interval& i) { return i.counts.accepted; });
   counts("completed", "commands answered in time", "1", [](const workload::Interval& i) { return i.counts.completed; });
-  counts("failed", "commands whose client was told of an error", "1", [](const workload::Interval& i) { return i.counts.failed; });
-  counts("timed_out", "commands that their client gave up", "1", [](const workload::Interval& i) { return i.counts.timed_out; });
+  counts("failed", "commands that returned an error to the client", "1", [](const workload::Interval& i) { return i.counts.failed; });
+  counts("timed_out", "commands that timed out at the client", "1", [](const workload::Interval& i) { return i.counts.timed_out; });
   counts("retried", "attempts of gateways at another partition", "1", [](const workload::Interval& i) { return i.counts.retried; });
   counts("client_retries", "attempts of clients after their first one", "1", [](const workload::Interval& i) { return i.counts.client_retries; });
   counts("without_quorum", "commands rejected for lack of a leader whose partition had no quorum", "1",
          [](const workload::Interval& i) { return i.counts.without_quorum; });
   const std::size_t reasons[] = {workload::rejections};
-  const auto rejected = file_.column({"rejected", {"time", "reason"}, "commands that were not let in, by reason", "1", {}}, Type::int64, reasons);
+  const auto rejected = file_.column({"rejected", {"time", "reason"}, "commands that were rejected, by reason", "1", {}}, Type::int64, reasons);
   for (const workload::Interval& interval : timeline.intervals) {
     std::int64_t row[workload::rejections];
     for (std::size_t r = 0; r < workload::rejections; ++r) row[r] = static_cast<std::int64_t>(interval.counts.rejected[r]);
@@ -64,7 +64,7 @@ void TimelineFile::add_times(const workload::Timeline& timeline) {
       return i.latency.count == 0 ? std::numeric_limits<double>::quiet_NaN() : in_seconds(i.latency.*member);
     });
   };
-  latency("latency_p50", "median latency of the commands completed, from sending to answer", &workload::Latency::p50);
+  latency("latency_p50", "median latency of the commands completed, from request to response", &workload::Latency::p50);
   latency("latency_p90", "90th percentile of latency_p50's commands", &workload::Latency::p90);
   latency("latency_p99", "99th percentile of latency_p50's commands", &workload::Latency::p99);
   latency("latency_max", "longest of latency_p50's commands", &workload::Latency::max);
@@ -89,7 +89,7 @@ void TimelineFile::add_partitions(const workload::Timeline& timeline, std::size_
     }
   };
   add("leader", "broker that leads at the interval's end, -1: none", "", Type::int16, [](const PartitionInterval& p) { return p.leader; });
-  add("partition_in_flight", "commands let in and not yet answered, at the interval's end", "1", Type::int64,
+  add("partition_in_flight", "commands accepted and not yet answered, at the interval's end", "1", Type::int64,
       [](const PartitionInterval& p) { return p.in_flight; });
   add("partition_completed", "commands answered in time", "1", Type::int64, [](const PartitionInterval& p) { return p.completed; });
   add("partition_export_backlog", "records processed and not yet exported, at the interval's end", "1", Type::int64,
@@ -112,19 +112,20 @@ void TimelineFile::add_stations(const workload::Deployment& deployment, const wo
   }
   const auto variable = [](const char* name, const char* long_name, const char* units) { return Variable{name, {"station"}, long_name, units, {}}; };
   file_.coordinate(Variable{"station", {}, "where work waits and is done", "", {}}, std::span<const std::string>(names));
-  file_.variable(variable("resource", "what it is to the bottleneck law", ""), std::span<const std::string>(resources));
+  file_.variable(variable("resource", "the kind of resource, as the capacity model names it", ""), std::span<const std::string>(resources));
   file_.variable(variable("utilisation", "share of its capacity that was used, over the whole time", "1"), std::span<const double>(used));
-  file_.variable(variable("mean_number", "what is there on average, waiting or served", "1"), std::span<const double>(present));
-  file_.variable(variable("mean_sojourn", "time there on average, of what was done", "s"), std::span<const double>(sojourn));
+  file_.variable(variable("mean_number", "mean number of items waiting or in service", "1"), std::span<const double>(present));
+  file_.variable(variable("mean_sojourn", "mean time that a completed item spent at the station", "s"), std::span<const double>(sojourn));
   file_.variable(variable("arrivals", "what came", "1"), std::span<const std::int64_t>(arrivals), Type::int64);
-  file_.variable(variable("completions", "what was done", "1"), std::span<const std::int64_t>(completions), Type::int64);
-  file_.variable(variable("decides", "1 where somebody waits for it, 0 where the quorum does without it", ""), std::span<const std::int64_t>(decides), Type::int8);
+  file_.variable(variable("completions", "completed items", "1"), std::span<const std::int64_t>(completions), Type::int64);
+  file_.variable(variable("decides", "1 if commands wait for the station, 0 if the quorum does not need it", ""),
+                 std::span<const std::int64_t>(decides), Type::int8);
 }
 
 Result<void> TimelineFile::finish(const workload::Deployment& deployment, const workload::Timeline& timeline, const Provenance& from) {
   std::vector<std::string> reasons;
   for (std::size_t r = 0; r < workload::rejections; ++r) reasons.emplace_back(workload::name(static_cast<workload::Rejected>(r)));
-  file_.coordinate(Variable{"reason", {}, "why commands were not let in", "", {}}, std::span<const std::string>(reasons));
+  file_.coordinate(Variable{"reason", {}, "why commands were rejected", "", {}}, std::span<const std::string>(reasons));
   add_times(timeline);
   add_partitions(timeline, deployment.partitions.size());
   add_stations(deployment, timeline);

@@ -155,7 +155,7 @@ Estimate LongRun::throughput(double longest_s) const {
   Estimate estimate{.value = capacity_s_.value() / exposure_s,
                     .low = {},
                     .high = {},
-                    .method = "bottleneck law over who ran, who led and what was slow, " + counted(replications, "replications")};
+                    .method = "bottleneck law applied to the simulated outages, leaders and slowdowns, " + counted(replications, "replications")};
   if (replications < EventSum::enough_replications) {
     estimate.method += ", too few for an interval";
     return estimate;

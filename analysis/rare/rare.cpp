@@ -32,8 +32,8 @@ Tally batch_of(const System& system, const RareOptions& options, std::uint64_t n
 
 // What cannot be simulated at all; empty where it can.
 std::string hopeless(const System& system) {
-  if (system.parts.empty()) return "nothing that fails here can cost this cluster a quorum";
-  if (!system.finite) return "a law without a mean has no stationary start";
+  if (system.parts.empty()) return "no failure in this scenario can make this cluster lose a quorum";
+  if (!system.finite) return "a distribution without a finite mean has no steady state to start from";
   return {};
 }
 
@@ -99,13 +99,13 @@ RareEstimate judged(const Cuts& cuts, const std::vector<Repetition>& repetitions
   estimate.method = words("fixed-effort splitting, %zu repetitions of %zu paths a level", repetitions.size(), options.splitting.effort);
   seen.endless = !finished;
   if (!finished) {
-    estimate.refused = "excursions do not end: all elements are hardly ever up at once, and nothing is rare here";
+    estimate.refused = "failures are not rare here, so the system hardly ever returns to a fully healthy state";
   } else if (cuts.sets.empty()) {
-    estimate.refused = words("no set of up to %zu failures loses a quorum: there are no levels to split at", cuts.tried);
+    estimate.refused = words("no set of up to %zu failures loses a quorum, so there are no levels to split at", cuts.tried);
   } else if (repetitions.size() < 2 || sum <= 0) {
     estimate.refused = "no path reached the last level";
   } else if (seen.largest_share > 0.5) {
-    estimate.refused = words("one repetition carries %.0f %% of the sum", 100 * seen.largest_share);
+    estimate.refused = words("one repetition accounts for %.0f %% of the sum", 100 * seen.largest_share);
   }
   if (!estimate.refused.empty()) return estimate;
   const auto error_of = [&](double deviations, double of) { return student(0, std::sqrt(deviations / (n - 1)) / of, repetitions.size(), 0.95).high; };

@@ -16,10 +16,11 @@ constexpr double enough_effective_hits = 100, too_large_a_share = 0.1, too_far_f
 
 std::string Diagnostics::text() const {
   char text[256];
-  std::snprintf(text, sizeof text,
-                "%llu of %llu excursions lost a quorum, as good as %.0f equal ones; the largest carries %.2g %%; mean likelihood ratio %.4f +- %.4f "
-                "(1 in truth)",
-                static_cast<unsigned long long>(hits), static_cast<unsigned long long>(paths), effective, 100 * largest_share, likelihood, likelihood_error);
+  std::snprintf(
+      text, sizeof text,
+      "%llu of %llu excursions lost a quorum, as good as %.0f equal ones; the largest accounts for %.2g %%; mean likelihood ratio %.4f +- %.4f "
+      "(1 in truth)",
+      static_cast<unsigned long long>(hits), static_cast<unsigned long long>(paths), effective, 100 * largest_share, likelihood, likelihood_error);
   return text;
 }
 
@@ -90,15 +91,15 @@ std::string Tally::objection() const {
   char text[256] = "";
   if (unfinished_ > 0) {
     std::snprintf(text, sizeof text,
-                  "%llu excursions were given up after %llu changes: all elements are hardly ever up at once, and nothing is rare here",
+                  "%llu excursions were given up after %llu changes, because failures are not rare here and the system is hardly ever fully healthy",
                   static_cast<unsigned long long>(unfinished_), static_cast<unsigned long long>(longest_path));
   } else if (seen.hits < enough_hits) {
     std::snprintf(text, sizeof text, "only %llu of %llu biased paths lost a quorum; %llu are needed", static_cast<unsigned long long>(seen.hits),
                   static_cast<unsigned long long>(seen.paths), static_cast<unsigned long long>(enough_hits));
   } else if (seen.largest_share >= too_large_a_share) {
-    std::snprintf(text, sizeof text, "one path carries %.0f %% of the sum; at most %.0f %% may", 100 * seen.largest_share, 100 * too_large_a_share);
+    std::snprintf(text, sizeof text, "one path accounts for %.0f %% of the sum; the limit is %.0f %%", 100 * seen.largest_share, 100 * too_large_a_share);
   } else if (seen.effective < enough_effective_hits) {
-    std::snprintf(text, sizeof text, "the weights are so unlike that %llu hits count as %.1f; %.0f are needed",
+    std::snprintf(text, sizeof text, "the weights are so uneven that %llu hits count as %.1f; %.0f are needed",
                   static_cast<unsigned long long>(seen.hits), seen.effective, enough_effective_hits);
   } else if (std::fabs(seen.likelihood - 1) > too_far_from_one * seen.likelihood_error + 1e-9) {
     std::snprintf(text, sizeof text, "the mean likelihood ratio is %.4g with a standard error of %.2g, and must be 1", seen.likelihood, seen.likelihood_error);

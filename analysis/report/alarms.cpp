@@ -13,11 +13,11 @@ namespace nines::analysis {
 namespace {
 
 Alarm overload_alarm(const Subject::Cluster& cluster, const std::string& prefix, double carried_share) {
-  std::string text = prefix + "The cluster carries " + (cluster.is_load_assumed ? "the assumed" : "its") + " load of ";
+  std::string text = prefix + "The cluster sustains " + (cluster.is_load_assumed ? "the assumed" : "its") + " load of ";
   text += carried_said(cluster.demand_per_s, cluster.command_bytes) + " only " + percent_up(carried_share) + " of the time";
   if (cluster.is_load_assumed)
-    return worded_alarm(Alarm::Kind::conditional, cluster.name, text + '.' + as_hint(" Give yours with --load."), {capacity_subject});
-  text += cluster.words.say(": it is too small when {broker}s are down or slow, or leaders have moved.");
+    return worded_alarm(Alarm::Kind::conditional, cluster.name, text + '.' + as_hint(" Set your own load with --load."), {capacity_subject});
+  text += cluster.words.say(". It is overloaded when {broker}s are down or slow, or when leaders have moved.");
   return {Alarm::Kind::often_overloaded, cluster.name, text};
 }
 

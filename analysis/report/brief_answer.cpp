@@ -79,7 +79,7 @@ void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines, const std
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
   std::string text = verdict_text(verdict);
   if (!verdict.obstacles.empty()) return text + ": " + obstacles_named(verdict, longest_verdict - width(text + ": "));
-  if (verdict.is_met() && requirements.empty()) return verdict.requirements > 0 ? text : text + ": it has no requirements (expect:)";
+  if (verdict.is_met() && requirements.empty()) return verdict.requirements > 0 ? text : text + ": it has no requirements (add them under 'expect:')";
   const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;
   std::vector<std::string> names;
   for (const Expectation& line : verdict.is_met() ? requirements : verdict.missed)
@@ -96,14 +96,14 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
   std::vector<std::string> all;
   if (has_assumed_split(cluster)) all.emplace_back("an even split of the load");
   if (const Metric* assumed = figures.find(named::downtime_assumed); assumed_said(assumed))
-    all.push_back("fault rates or durations behind " + fixed(100 * assumed->value.value_or(0), 0) + " % of downtime");
+    all.push_back("the failure statistics behind " + fixed(100 * assumed->value.value_or(0), 0) + " % of the downtime");
   if (cluster.is_keep_alive_assumed) all.emplace_back("keep-alive");
   if (figures.find("loss.zone.database") != nullptr || figures.find("loss.region.database") != nullptr) all.emplace_back("database failover");
   if (const auto& retention = cluster.disasters.retention; retention && !retention->kept_s)
-    all.push_back("backups kept over " + time_said(retention->needed_s));
+    all.push_back("backups kept for over " + time_said(retention->needed_s));
   if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("pinned {broker}s"));
   if (subject.keeps_programs_apart) all.emplace_back("pods kept apart");
-  if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("people on call " + plain(subject.on_call));
+  if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("on-call staff " + plain(subject.on_call));
   if (subject.clients != Subject::Clients::anywhere)
     all.emplace_back(subject.clients == Subject::Clients::inside ? "local clients" : "remote clients");
   if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the median layout");

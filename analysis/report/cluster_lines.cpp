@@ -21,7 +21,8 @@ constexpr double seconds_in_a_year = 365.25 * 86400;
 std::string time_range(double low_s, double high_s, double seen_s) {
   const double factor = time_of(seen_s).value / seen_s;
   const auto is_plain = [&](double seconds) { return seconds * factor >= 0.1 && seconds * factor < 10'000; };
-  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + " to " + said(high_s * factor);
+  const std::string unit = std::string(" ") + time_of(seen_s).unit;
+  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + unit + " to " + said(high_s * factor) + unit;
   return time_said(low_s) + " to " + time_said(high_s);
 }
 
@@ -54,7 +55,7 @@ std::string with_functions(std::vector<std::string> all, const std::vector<std::
 
 }  // namespace
 
-std::string frequency_said(double per_year) { return per_year < 0.25 ? once_in(per_year) : said(per_year) + " a year"; }
+std::string frequency_said(double per_year) { return per_year < 0.25 ? once_in(per_year) : said(per_year) + " per year"; }
 
 std::string tolerated_said(double failures, const Subject::Cluster& cluster) {
   const std::string noun = "failed " + (cluster.survives && cluster.survives->shares_machines ? "machine" : cluster.words.broker);
@@ -85,7 +86,7 @@ AnswerLine availability_line(const ClusterFigures& figures) {
   const Metric *up = figures.find(named::uptime_all), *down = figures.find(named::downtime);
   if (up == nullptr) {
     if (const auto lost = figures.value(named::quorum_fraction))
-      line.words = "no quorum for " + time_said(*lost * seconds_in_a_year) + " a year; elections come on top";
+      line.words = "no quorum for " + time_said(*lost * seconds_in_a_year) + " a year, not counting elections";
     return line;
   }
   line.words = availability_said(*up);
@@ -98,7 +99,7 @@ AnswerLine availability_line(const ClusterFigures& figures) {
   if (down != nullptr && down->high) line.words += ": at most " + time_said(60 * *down->high) + " of downtime a year";
   if (up->value || !up->low) return line;
   if (up->origin == Origin::approximated)
-    line.set_words(line.words + " (the solver has only this bound" + as_hint(", so use --method simulate") + ")");
+    line.set_words(line.words + " (the analytical method gives only this bound" + as_hint(", so use --method simulate") + ")");
   else
     line.words += " (95 % bound: no outage was seen)";
   return line;
@@ -119,7 +120,7 @@ AnswerLine availability_and_requests_line(const ClusterFigures& figures) {
 std::string service_level_words(double level, double missed_share) {
   const std::string months = missed_share <= 1e-3   ? "almost every month"
                              : missed_share >= 0.95 ? "almost no month"
-                                                    : fixed(100 * (1 - missed_share), missed_share < 0.01 ? 1 : 0) + " % of the months";
+                                                    : fixed(100 * (1 - missed_share), missed_share < 0.01 ? 1 : 0) + " % of months";
   return level_text(level) + " in " + months;
 }
 
@@ -135,7 +136,8 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
   }
   line.words = frequency_said(*often->value);
   if (*often->value <= 0) return line;
-  if (has_wide_interval(*often)) line.words += " (95 % interval " + significant(*often->low, 2) + " to " + significant(*often->high, 2) + " a year)";
+  if (has_wide_interval(*often))
+    line.words += " (95 % interval " + significant(*often->low, 2) + " to " + significant(*often->high, 2) + " per year)";
   // The method for rare events reports no mean.
   const auto fraction = figures.value(named::quorum_fraction);
   auto mean_s = figures.value("quorum_loss.cluster.mean");
@@ -148,7 +150,7 @@ AnswerLine layout_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Layout", .words = {}};
   if (figures.cluster.layout == Subject::Cluster::Layout::pinned)
     line.set_words(figures.cluster.words.say("assumes {broker}s pinned to zones") + as_hint("; if not, set 'spread: scheduler'"));
-  if (figures.cluster.layout == Subject::Cluster::Layout::median) line.words = "the figures are those of the scheduler's median layout";
+  if (figures.cluster.layout == Subject::Cluster::Layout::median) line.words = "the figures are for the median of the scheduler's possible layouts";
   return line;
 }
 
@@ -169,14 +171,14 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
     const std::string number = number_for(left->per_s);
     line.words += ", " + (number == number_for(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
     if (says_all && number != "0" && figures.cluster.has_fragile_storage)
-      line.words += " (if the storage fails with it, only until the disks are full)";
+      line.words += " (if the secondary storage fails too, this lasts only until the disks are full)";
   }
   if (const auto& limit = figures.find(named::throughput_healthy)->binding; says_all && limit && limit->resource == workload::Resource::secondary_storage)
     line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
   if (demand > 0)
     line.words += "; " + number_for(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
                   (figures.cluster.peak_per_s > 0 ? ", " + number_for(figures.cluster.peak_per_s) + " at peaks" : "") +
-                  (says_all && figures.cluster.is_task_assumed ? ", assuming one task each" : "");
+                  (says_all && figures.cluster.is_task_assumed ? ", assuming one task per instance" : "");
   if (left && !left->stopped.empty())
     line.words += "; after a " + left->place + " fails, " + left->stopped.substr(0, says_all ? std::string::npos : left->stopped.find(';'));
   if (const Metric* carried = figures.find(named::throughput_healthy); !says_all && is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
@@ -255,12 +257,12 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
   if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + time_said(clients_s) + ')';
   if (outage && outage->takes_s) words += "; if " + place(*outage) + " only fails, writes resume after " + time_said(*outage->takes_s);
   if (deletion && deletion->takes_s)
-    words += "; if data are deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s);
+    words += "; if data is deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s);
   if (const std::string stopped = region_takes_line(figures).words; !stopped.empty())
-    words += "; the RTO does not cover " + stopped + ", whose programs run in one " + region;
+    words += "; the RTO does not cover " + stopped + ", whose services run in one " + region;
   else if (figures.cluster.has_lone_optimize)
     words += std::string("; the RTO does not cover Optimize, which runs in one ") + region;
-  if (figures.cluster.is_history_unknown) words += "; the size of the history is not known, and a large one takes longer";
+  if (figures.cluster.is_history_unknown) words += "; the size of the history is unknown, and a large history takes longer to restore";
   return {.figure = "Recovery", .words = words};
 }
 
@@ -269,11 +271,12 @@ AnswerLine retention_line(const ClusterFigures& figures) {
   if (!retention) return {};
   const std::string needed = time_said(retention->needed_s);
   if (!retention->kept_s)
-    return worded_line("Backups", "assumed to reach back the " + needed + " until a mistake is noticed" + as_hint("; set 'costs.backups.kept'"));
-  const std::string reach = "reach back up to " + time_said(*retention->kept_s);
+    return worded_line("Backups", "assumed to be kept for the " + needed + " that it takes to notice a mistake" + as_hint("; set 'costs.backups.kept'"));
+  const std::string reach = "kept for up to " + time_said(*retention->kept_s);
   if (retention->is_enough)
     return {"Backups", reach + "; a mistake is assumed to be undone after " + needed + ", and the work since then is lost too"};
-  return worded_line("Backups", reach + ", but a mistake needs one that is " + needed + " old" + as_hint(": raise 'costs.backups.kept'"), AnswerLine::Mark::bad);
+  return worded_line("Backups", reach + ", but undoing a mistake needs a backup that is " + needed + " old" + as_hint(": raise 'costs.backups.kept'"),
+                     AnswerLine::Mark::bad);
 }
 
 bool requires_recovery(const std::vector<Expectation>& requirements) {
@@ -309,7 +312,7 @@ AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes) {
   for (std::size_t i = 0; i < std::min(most_causes, shares.size()) && *shares[i]->value >= (i == 0 ? 0.005 : 0.05); ++i)
     line.words += (i == 0 ? "" : ", ") + faults_called(shares[i]->name.substr(family.size())) + ' ' + fixed(100 * *shares[i]->value, 0) + " %";
   if (!line.words.empty() && shares.front()->origin == Origin::simulated && shares.front()->bound() != Bound::two_sided)
-    line.words += "; roughly, from few outages";
+    line.words += " (rough estimates from few outages)";
   return line;
 }
 
@@ -318,10 +321,10 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   constexpr double wide = 0.2;
   const bool is_rough = assumed->high.value_or(1) - assumed->low.value_or(0) > wide;
   std::string words =
-      std::string("fault rates or durations behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
+      std::string("the failure rates or durations behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
   if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
-  return worded_line("Assumed", words + as_hint("; set yours in 'faults:' or use 'nines fit'"));
+  return worded_line("Assumed", words + as_hint("; set your own in 'faults:' or use 'nines fit'"));
 }
 
 void add_line(AnswerLine line, std::vector<AnswerLine>& lines) {

@@ -33,10 +33,10 @@ struct ClusterFigures {
 };
 
 // Each function returns a line without words if the metrics do not have its figure.
-AnswerLine availability_line(const ClusterFigures& figures);               // "99.989 %: 56 min of downtime a year (range 40 to 130)"
+AnswerLine availability_line(const ClusterFigures& figures);               // "99.989 %: 56 min of downtime a year (range 40 min to 130 min)"
 AnswerLine requests_line(const ClusterFigures& figures);                   // "99.991 % succeed at the first attempt"
 AnswerLine availability_and_requests_line(const ClusterFigures& figures);  // Both in one line.
-AnswerLine quorum_loss_line(const ClusterFigures& figures);                // "0.9 a year, 46 min on average"
+AnswerLine quorum_loss_line(const ClusterFigures& figures);                // "0.9 per year, 46 min on average"
 AnswerLine layout_line(const ClusterFigures& figures);                     // Empty unless the layout needs pinning or is the scheduler's.
 enum class Limits : std::uint8_t { said, unsaid };                         // What limits the throughput, and what it assumes.
 // "268 instances/s, 240 after a zone fails; 100 needed"
@@ -57,10 +57,10 @@ bool requires_recovery(const std::vector<Expectation>& requirements);
 AnswerLine data_loss_line(const ClusterFigures& figures);
 AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes);  // "major operator errors 23 %, lost regions 21 %"
 
-std::string service_level_words(double level, double missed_share);  // "99.95 % in 98 % of the months"
+std::string service_level_words(double level, double missed_share);  // "99.95 % in 98 % of months"
 std::string recovery_words(double seconds);                          // "4 days to recover"
 
-std::string frequency_said(double per_year);                                   // "0.88 a year", "once in 40 years"
+std::string frequency_said(double per_year);                                   // "0.88 per year", "once in 40 years"
 std::string tolerated_said(double failures, const Subject::Cluster& cluster);  // "1 failed broker"
 
 // Appends the line if it has words.

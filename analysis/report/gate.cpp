@@ -22,7 +22,7 @@ std::string headline(const Report& report) {
     if (chapter.headline.empty()) continue;
     out += (out.empty() ? "" : "; ") + (chapter.cluster.empty() ? std::string() : chapter.cluster + ": ") + chapter.headline.front();
   }
-  return out.empty() ? "no answer yet" : out;
+  return out.empty() ? "no result yet" : out;
 }
 
 }  // namespace nines::analysis

@@ -59,7 +59,7 @@ void add_trade_offs(Chapter& chapter, const std::vector<const Metric*>& metrics)
   std::string line;
   const auto add = [&](const std::string& part) { line += (line.empty() ? "" : ", ") + part; };
   if (const Metric* metric = rate_of(named::throughput_healthy)) add("throughput " + carried(*metric));
-  if (const Metric* metric = rate_of(named::throughput_long_run)) add(cells(*metric).value + " over the years");
+  if (const Metric* metric = rate_of(named::throughput_long_run)) add(cells(*metric).value + " on average over the years");
   if (const Metric* metric = rate_of(named::throughput_node_lost)) add(carried(*metric) + " after a node fails");
   if (const Metric* metric = rate_of(named::throughput_zone_lost)) add(carried(*metric) + " after a zone fails");
   if (const Metric* metric = rate_of(named::throughput_region_lost)) add(carried(*metric) + " after a region fails");
@@ -81,7 +81,7 @@ std::string lacking_faults(const Report& report, const std::string& cluster) {
   for (const SelfCheck& check : report.self_checks)
     for (const SelfCheck::Mode& mode : check.modes)
       if ((cluster.empty() || check.cluster == cluster) && mode.seen == 0 && mode.share >= 0.05) names.push_back(mode.name);
-  return names.empty() ? "" : "; they lack " + listed(names);
+  return names.empty() ? "" : "; these years had no " + listed(names);
 }
 
 void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, const Metric* minutes, const std::vector<const Metric*>& others,
@@ -199,7 +199,7 @@ std::vector<std::string> self_check_lines(const Report& report) {
     const char* agree = share < 0.5 ? "agree" : "agree as far as compared";
     std::string line = "Self-check";
     if (report.self_checks.size() > 1) line += " of " + check.cluster;
-    line += std::string(": simulation and solution ") +
+    line += std::string(": simulation and analytical result ") +
             (check.flagged()              ? "DISAGREE"
              : check.quorum || check.gaps ? agree
                                           : "cannot be compared yet") +
@@ -209,8 +209,8 @@ std::vector<std::string> self_check_lines(const Report& report) {
     const auto forced = std::count_if(check.modes.begin(), check.modes.end(), [](const SelfCheck::Mode& mode) { return mode.episodes > 0; });
     if (forced > 0) lines.push_back("It includes episodes of " + counted(static_cast<std::uint64_t>(forced), "rare failure modes") + '.');
     if (!names.empty())
-      lines.push_back("Not compared, for lack of simulated quorum losses: " + listed(names) + " (about " + significant(100 * share, 2) +
-                      " % of the time without a quorum).");
+      lines.push_back("These modes were not compared, because too few of their quorum losses were simulated: " + listed(names) + " (about " +
+                      significant(100 * share, 2) + " % of the time without a quorum).");
   }
   return lines;
 }
@@ -231,7 +231,7 @@ std::string assumptions_line(const Report& report) {
   if (!count) return {};
   if (*count == 0) return "Every input has a source.";
   return (*count == 1 ? std::string("1 input is an assumption") : grouped(*count) + " inputs are assumptions") +
-         " that nobody measured: nines validate --explain names " + (*count == 1 ? "it." : "them.");
+         " that nobody measured. 'nines validate --explain' lists " + (*count == 1 ? "it." : "them.");
 }
 
 }  // namespace nines::analysis

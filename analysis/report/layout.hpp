@@ -41,8 +41,8 @@ std::vector<std::string> self_check_lines(const Report& report);
 
 // What tells sampling error and the catalogue's ranges apart, wherever both are shown.
 inline constexpr std::string_view bands_explained =
-    "95 % interval: simulation noise; more replications narrow it. "
-    "Catalogue's ranges: 90 % of the answers when its rates and durations are drawn between their bounds; only better data narrows them.";
+    "The 95 % interval shows the simulation noise, and more replications narrow it. "
+    "The catalogue's ranges cover 90 % of the results when failure rates and durations vary between their bounds. Only better data narrows them.";
 
 std::string provenance_line(const Report& report);
 std::string assumptions_line(const Report& report);  // Empty when they were not counted.

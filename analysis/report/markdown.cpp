@@ -29,9 +29,9 @@ void add_chapter(std::string& out, const Chapter& chapter, const ProductWords& w
              (bands ? " | " + shown.band : "") + " | " + escaped(reworded(metric->method, words)) + " |\n";
     }
   }
-  if (!chapter.bars.empty()) out += "\n| downtime by the fault that began it | share | 95 % interval, or outages |\n|---|---:|---|\n";
+  if (!chapter.bars.empty()) out += "\n| downtime by the fault that caused it | share | 95 % interval, or outages |\n|---|---:|---|\n";
   for (const Bar& bar : chapter.bars) out += "| " + escaped(bar.mode) + " | " + bar.text + " | " + bar.detail + " |\n";
-  if (!chapter.unseen.empty()) out += "\nWithout an outage here: " + escaped(chapter.unseen) + ".\n";
+  if (!chapter.unseen.empty()) out += "\nThese faults caused no outage in this run: " + escaped(chapter.unseen) + ".\n";
 }
 
 }  // namespace

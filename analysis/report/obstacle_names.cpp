@@ -32,7 +32,7 @@ constexpr NamedSubject obstacle_subjects[] = {{"groups", "the product has only o
                                               {"history", "the history exceeds the secondary storage"},
                                               {"backup_interval", "backups take longer than their interval"},
                                               {"recovery_region", "recovery is in the cluster's own region"},
-                                              {"disks_in_memory", "the data are only in memory"},
+                                              {"disks_in_memory", "the data is only in memory"},
                                               {"quota", "the state exceeds the quota"},
                                               {"write_size", "the writes are too large"},
                                               {"memory", "the memory is too small"},

@@ -98,11 +98,12 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   if (!figures.cluster.in_sync) return line;
   const InSyncFacts& facts = *figures.cluster.in_sync;
   line.words = std::string(facts.waits_for_all ? "a crash of any replica" : "a leader's crash") + " stalls writes for " + time_said(facts.stall_s) +
-               "; producers retry for " + exact_time_said(facts.deadline_s) + (facts.deadline_s > facts.stall_s ? ", so that is a delay and no error; " : "; ") +
-               number_of(facts.controllers, "controller", "controllers") + (facts.are_controllers_apart ? " apart from the brokers" : " on the brokers");
+               "; producers retry for " + exact_time_said(facts.deadline_s) +
+               (facts.deadline_s > facts.stall_s ? ", so they see a delay but no error; " : "; ") +
+               number_of(facts.controllers, "controller", "controllers") + (facts.are_controllers_apart ? " on separate machines" : " on the brokers");
   constexpr double buffer_bytes = 32 * 0x1p20;  // Kafka's ProducerConfig, buffer.memory.
   if (figures.cluster.demand_per_s * figures.cluster.command_bytes * facts.stall_s > buffer_bytes)
-    line.words += "; a Java producer above " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer in a stall, and blocks";
+    line.words += "; a Java producer above " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer during a stall and then blocks";
   return line;
 }
 

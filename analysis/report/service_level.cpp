@@ -21,12 +21,13 @@ Expectation judged_level(const ClusterFigures& figures, double asked) {
   const std::optional<double> missed = figures.value(named::missed_month);
   const std::string months = missed ? "availability reaches " + service_level_words(asked, *missed) : "";
   const Metric* served = figures.find(named::requests_succeeded);
-  if (served == nullptr || !has_figure(*served)) return outcome(Verdict::undecided, "the requests are not known" + (missed ? "; " + months : ""));
+  if (served == nullptr || !has_figure(*served))
+    return outcome(Verdict::undecided, "the request success rate is not known" + (missed ? "; " + months : ""));
   if (const double at_best = served->high.value_or(1); at_best < asked) {
     const double times = (1 - served->value.value_or(at_best)) / (1 - asked);
     return outcome(Verdict::failed, "requests fail " + said(times) + " times as often as " + level + " allows");
   }
-  if (served->low.value_or(0) < asked) return outcome(Verdict::undecided, "the 95 % interval of the requests includes " + level);
+  if (served->low.value_or(0) < asked) return outcome(Verdict::undecided, "the 95 % interval of the request success rate includes " + level);
   return outcome(missed > most_missed_months ? Verdict::failed : Verdict::passed, months);
 }
 

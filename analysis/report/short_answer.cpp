@@ -121,7 +121,7 @@ class Writer {
     answer_.alarms.insert(answer_.alarms.end(), report_.alarms.begin(), report_.alarms.end());
     for (const Alarm& alarm : report_.raised) answer_.wordings.push_back(alarm.parts());
     if (report_.metrics.empty()) {
-      answer_.sentences = {"There is no answer yet: no replication has finished."};
+      answer_.sentences = {"There is no result yet, because no replication has finished."};
       return false;
     }
     add_load_alarms();
@@ -237,7 +237,7 @@ class Writer {
     if (!is_certain && has_few_years()) return {"SLA", "perhaps " + level_text(*level) + ": too few years were simulated to be sure"};
     const bool do_requests_miss = figures.value(named::requests_succeeded).value_or(1) < *level;
     return {"SLA", "availability reaches " + service_level_words(*level, *missed) + (is_certain ? "" : " (not certain)") +
-                       (do_requests_miss ? ", but the requests do not" : "")};
+                       (do_requests_miss ? ", but the request success rate does not" : "")};
   }
 
   static std::string uptime_of_capability(std::string_view name) { return "capability." + std::string(name) + ".uptime"; }
@@ -294,7 +294,7 @@ void add_clients(const Subject& subject, ShortAnswer& answer) {
 }
 
 std::string too_small(double carried_per_s, double needed_per_s, double command_bytes) {
-  return "The cluster is too small for its load: it carries " + carried_said(carried_per_s, command_bytes) + " when everything runs, and " +
+  return "The cluster is too small for its load: it sustains " + carried_said(carried_per_s, command_bytes) + " when healthy, but " +
          carried_said(needed_per_s, command_bytes) + " are needed.";
 }
 

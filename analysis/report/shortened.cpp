@@ -38,7 +38,8 @@ std::string cut_to(const std::vector<Block>& blocks, std::size_t most_of_a_table
       out += block.lines[shown++];
     }
     if (shown < block.lines.size())
-      out += "\n*" + counted(block.lines.size() - shown, "more rows") + " of this table left out: the whole answer is too long for this place.*\n";
+      out +=
+          "\n*" + counted(block.lines.size() - shown, "more rows") + " of this table left out, because the full result is too long to show here.*\n";
   }
   return out;
 }
@@ -56,7 +57,7 @@ std::string shortened(std::string markdown, std::size_t most) {
   }
   std::string out = cut_to(blocks, fits);
   if (out.size() <= most) return out;
-  const std::string end = "\n*The rest is left out: the whole answer is too long for this place.*\n";
+  const std::string end = "\n*The rest is left out, because the full result is too long to show here.*\n";
   const std::size_t room = most > end.size() ? most - end.size() : 0;
   const std::size_t line = room == 0 ? std::string::npos : out.rfind('\n', room - 1);
   out.resize(line == std::string::npos ? 0 : line + 1);

@@ -130,13 +130,13 @@ void add_bars(std::string& out, const Chapter& chapter, const Paint& paint) {
     names = std::max(names, width(bar.mode));
     texts = std::max(texts, width(bar.text));
   }
-  out += '\n' + paint.bold("Why: downtime by the fault that began it") + '\n';
+  out += '\n' + paint.bold("Why: downtime by the fault that caused it") + '\n';
   for (const Bar& bar : chapter.bars) {
     out += "  " + left(plain(bar.mode), names + 2) + paint.bar(left(blocks(bar.share, chapter.bars.front().share), 32)) +
            std::string(texts - width(bar.text), ' ') + bar.text + "  " + paint.dim(bar.detail) + '\n';
   }
-  if (chapter.some_without_range) out += paint.dim("  without a range: too few outages for an interval") + '\n';
-  if (!chapter.unseen.empty()) out += paint.dim("  without an outage here: " + plain(chapter.unseen)) + '\n';
+  if (chapter.some_without_range) out += paint.dim("  rows without a range had too few outages for an interval") + '\n';
+  if (!chapter.unseen.empty()) out += paint.dim("  caused no outage in this run: " + plain(chapter.unseen)) + '\n';
 }
 
 }  // namespace
@@ -163,7 +163,7 @@ std::string figures(const Report& report, Color color, const std::vector<std::st
   const Paint paint(color);
   const Chosen chosen(sections);
   std::string out;
-  if (report.metrics.empty()) out += "\n  no replication has finished: no answer yet\n";
+  if (report.metrics.empty()) out += "\n  no result yet, because no replication has finished\n";
   for (Chapter& chapter : chapters(report)) {
     std::erase_if(chapter.sections, [&](const Section& section) { return !chosen.has(section.key); });
     if (!chosen.has("causes")) chapter.bars.clear();

@@ -43,23 +43,23 @@ struct Measure {
 
 const Measure* measure_of(const std::string& metric) {
   static constexpr std::array<Measure, 21> all{{{named::uptime_all, "an availability", "uptime "},
-                                                {named::demand_met, "a time with the load carried", "load"},
+                                                {named::demand_met, "a share of time with the load sustained", "load"},
                                                 {named::uptime_promise, "a monthly service level", "SLA "},
                                                 {named::requests_succeeded, "a share of successful requests", "requests "},
                                                 {named::rto, "an RTO", "RTO "},
                                                 {named::rpo, "an RPO", "RPO "},
                                                 {"rto.site-loss", "an RTO for a lost region", "RTO "},
                                                 {"rpo.site-loss", "a mean RPO for a lost region", "mean RPO "},
-                                                {named::backup_interval, "an interval of backups", "backups"},
+                                                {named::backup_interval, "a backup interval", "backups"},
                                                 {named::cost_month, "a monthly cost", "budget"},
                                                 {named::cost_total_year, "a yearly total", "total "},
-                                                {"loss.zone.seconds", "a clients' recovery from a zone outage", "zone outage "},
-                                                {"loss.zone_destroyed.seconds", "a clients' RTO for a zone", "clients' RTO "},
-                                                {"loss.region_destroyed.seconds", "a clients' RTO for a region", "clients' RTO "},
-                                                {"loss.zone_destroyed.worker_wait", "a job workers' RTO for a zone", "workers' RTO "},
-                                                {"loss.region_destroyed.worker_wait", "a job workers' RTO for a region", "workers' RTO "},
+                                                {"loss.zone.seconds", "a client recovery time after a zone outage", "zone outage "},
+                                                {"loss.zone_destroyed.seconds", "a client RTO for a zone", "clients' RTO "},
+                                                {"loss.region_destroyed.seconds", "a client RTO for a region", "clients' RTO "},
+                                                {"loss.zone_destroyed.worker_wait", "a job worker RTO for a zone", "workers' RTO "},
+                                                {"loss.region_destroyed.worker_wait", "a job worker RTO for a region", "workers' RTO "},
                                                 {named::throughput_healthy, "a throughput", "load"},
-                                                {named::latency_p99, "a latency (p99)", "latency "},
+                                                {named::latency_p99, "a p99 latency", "latency "},
                                                 {named::zones, "a number of zones", "zones"},
                                                 {named::regions_outside, "a number of regions abroad", "data residency"},
                                                 {named::recommended_size, "a share of the vendor's machine size", "machine size"}}};
@@ -93,7 +93,7 @@ std::string misses_said(const std::vector<Expectation>& lines, Verdict verdict) 
 
 const char* met_said(const DesignVerdict& verdict) {
   if (verdict.requirements == 0) return "It is not judged, because it has no requirements.";
-  if (!verdict.scope.left_out.empty()) return "What was judged meets every requirement.";
+  if (!verdict.scope.left_out.empty()) return "The part that was checked meets every requirement.";
   return verdict.scope.is_of_each_cluster ? "Each cluster meets every requirement." : "It meets every requirement.";
 }
 
@@ -146,7 +146,7 @@ double printed_cost(double amount) { return amount >= 10 ? std::round(amount) : 
 
 std::string tie_break_said(const DesignRank& first, const DesignRank& second) {
   if (first.alarms < second.alarms) return "has the fewest alarms";
-  if (printed_minutes(first.failed_requests) < printed_minutes(second.failed_requests)) return "lets the fewest requests fail";
+  if (printed_minutes(first.failed_requests) < printed_minutes(second.failed_requests)) return "has the fewest failed requests";
   if (printed_downtime(first.downtime) < printed_downtime(second.downtime)) return "has the least downtime";
   if (std::round(first.throughput) > std::round(second.throughput)) return "has the highest throughput";
   return "ties for the least downtime";
@@ -186,11 +186,11 @@ std::string requirement_said(const Expectation& line) {
                       : is_strict       ? " of less than "
                       : line.limit == 0 ? " of "
                                         : " of at most ";
-  if (line.metric == named::regions_outside && line.limit == 0) return "the rule on where data stay";
+  if (line.metric == named::regions_outside && line.limit == 0) return "the data residency rule";
   if (line.metric == named::zones && is_lower && !is_strict) return "the minimum of " + limit_said(line) + " zones";
   const std::size_t own = line.text.find(line.metric);
   const std::string cluster = own > 0 && own < at && line.text[own - 1] == '.' ? " for " + line.text.substr(0, own - 1) : "";
-  if (line.metric == named::demand_met && is_lower) return "the target of carrying the load " + limit_said(line) + " of the time" + cluster;
+  if (line.metric == named::demand_met && is_lower) return "the target of sustaining the load " + limit_said(line) + " of the time" + cluster;
   return measure_called(line.metric) + bound + limit_said(line) + cluster;
 }
 

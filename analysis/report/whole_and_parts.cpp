@@ -67,7 +67,7 @@ bool is_mean_far_better(const Metric* uptime_all, const Metric* uptime_mean) {
 std::string mean_partition_said(const ClusterFigures& figures) {
   if (!is_mean_far_better(figures.find(named::uptime_all), figures.find(named::uptime_mean))) return {};
   const double minutes = minutes_down_at(figures.value(named::uptime_mean).value_or(1));
-  return figures.cluster.words.say("; the mean {partition} ") + time_said(60 * minutes);
+  return figures.cluster.words.say("; the mean {partition} is down for ") + time_said(60 * minutes);
 }
 
 }  // namespace nines::analysis

@@ -62,7 +62,7 @@ Difference paired(std::span<const double> base, std::span<const double> head, do
   const double sum = worse.sum + better.sum, squares = worse.squares + better.squares;
   const bool enough = n >= enough_pairs && differing >= enough_pairs && sum * sum >= enough_effective_events * squares;
   // As if one more event of the largest size were still to come on either side; of few, nothing is known of how they spread over replications.
-  if (most <= 0) return {{}, {}, {}, method + ": nothing to bound the difference by"};
+  if (most <= 0) return {{}, {}, {}, method + ": the difference has no known bound"};
   const double up_variance = enough ? worse.variance(n) : worse.squares, down_variance = enough ? better.variance(n) : better.squares;
   const double spread = std::sqrt(up_variance * down_variance);
   const double correlation = spread > 0 ? std::max(-1.0, -worse.sum * better.sum / (size - 1) / spread) : 0;

@@ -121,8 +121,9 @@ void ProcedureSums::put_restorations_into(Metrics& out, std::size_t cluster, con
     out.push_back(metric);
   };
   exact("rpo.backup", from.takes + from.every / 2,
-        "exact: of the partition that lost its data, at any moment between two backups; others go back as far, from when all are stopped");
-  exact("rpo.backup.max", from.takes + from.every, "exact: of that partition, just before a backup is complete");
+        "exact: for the partition that lost its data at a random moment between two backups; the other partitions are stopped and go back to the "
+        "same backup");
+  exact("rpo.backup.max", from.takes + from.every, "exact: for that partition, just before a backup is complete");
 }
 
 void ProcedureSums::put_into(Metrics& out, std::size_t cluster, const std::string& at) const {
@@ -153,14 +154,12 @@ void ProcedureSums::put_into(Metrics& out, std::size_t cluster, const std::strin
     if (!from.may_lose) {
       rpo.value = 0;
       rpo.exact = true;
-      rpo.method = "exact: whoever is left holds all that was acknowledged, seen in " + removals;
-      if (one.with_loss > 0)
-        rpo = Metric{.name = rpo.name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "contradicted: data were lost"};
+      rpo.method = "exact: the surviving replicas hold all acknowledged data, seen in " + removals;
+      if (one.with_loss > 0) rpo = Metric{.name = rpo.name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "contradicted: data was lost"};
     } else if (!from.is_loaded) {
       rpo.method = "not available: without load nothing is written";
     } else if (one.with_loss == 0) {
-      rpo.method =
-          one.loss.events() == 0 ? "no region was removed by force" : "nothing was lost with " + removals + ", which does not say that nothing can be";
+      rpo.method = one.loss.events() == 0 ? "no region was removed by force" : "nothing was lost with " + removals + ", but a loss is still possible";
     } else {
       const Estimate estimate = one.loss.estimate("forced removals");
       rpo.value = estimate.value;
@@ -169,7 +168,8 @@ void ProcedureSums::put_into(Metrics& out, std::size_t cluster, const std::strin
       rpo.method = estimate.method + "; " + grouped(one.with_loss) + " lost something, " + human_time(seconds(one.most_lost), 2) + " at most";
     }
     out.push_back(rpo);
-    for (std::size_t i = first; i < out.size() && from.incidental.contains(modes_[m]); ++i) out[i].method += "; only faults that grew or met others";
+    for (std::size_t i = first; i < out.size() && from.incidental.contains(modes_[m]); ++i)
+      out[i].method += "; only faults that escalated or overlapped with others";
   }
 }
 

@@ -16,7 +16,7 @@ void put_promise(const std::string& cluster, const CompoundPoisson& months, cons
                  .low = {},
                  .high = {},
                  .unit = "1",
-                 .method = "the highest usual level that 95 of 100 months keep"};
+                 .method = "the highest common service level that is met in 95 % of months"};
   Estimate missed;
   for (const double* level = std::end(usual_levels); level != std::begin(usual_levels) && !promise.low;) {
     --level;
@@ -37,7 +37,7 @@ void put_promise(const std::string& cluster, const CompoundPoisson& months, cons
 }
 
 Metrics no_promise(const std::string& cluster) {
-  const char* why = "no outage was seen, or no usual level is kept";
+  const char* why = "no outage was seen, or no common service level is met";
   return {without_figure(cluster + named::uptime_promise, "1", why), without_figure(cluster + named::uptime_promise_missed, "1", why)};
 }
 

@@ -384,7 +384,7 @@ void Summary::add_spread_of_downtime(const Cluster& cluster, const std::string& 
       out.push_back(quantile(
           name, p, yearly.size(), yearly.size(), [&](std::uint64_t rank) { return yearly[rank - 1]; }, "s", "years"));
     else if (scripted_)
-      out.push_back({.name = name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "not available: a script is not of one year"});
+      out.push_back({.name = name, .value = {}, .low = {}, .high = {}, .unit = "s", .method = "not available: the script does not cover exactly one year"});
     else
       out.push_back(metric(name, years.quantile(p), 1, "s"));
   }

@@ -247,10 +247,10 @@ double DataLoss::within_a_year() const { return -std::expm1(-lost.per_s * second
 
 Result<DataLoss> data_loss_of(const world::Options& options, std::size_t cluster) {
   if (!options.clusters[cluster].writes.is_majority())
-    return fail({}, "what in-sync replicas lose depends on the order of faults, so it is only simulated");
+    return fail({}, "data loss with in-sync replicas depends on the order of faults, so it can only be simulated");
   const auto empties_in_turn = [](const failure::Mode& mode) { return empties_brokers(mode) && mode.rollout; };
   if (options.clusters[cluster].partitions.front().size() > 1 && std::ranges::any_of(options.modes, empties_in_turn))
-    return fail({}, "a rolling update empties the brokers one after the other, so the loss of data is only simulated");
+    return fail({}, "a rolling update empties the brokers one after the other, so data loss can only be simulated");
   DataLoss result;
   result.reseed_s = world::refill_s(options, cluster);
   for (std::uint16_t m = 0; m < options.modes.size(); ++m)

@@ -6,29 +6,31 @@ CauseWords words_of(Cause cause) {
   using enum Cause;
   switch (cause) {
     case election: return {"election", "the replicas elect a new leader"};
-    case keep_alive: return {"keep-alive", "clients stay with a silent server until their keep-alive ends"};
+    case keep_alive:
+      return {"keep-alive",
+              "clients stay connected to an unresponsive server until their keep-alive times out"};
     case reconnect: return {"reconnect", "clients pause before they connect to another server"};
     case back_off: return {"back-off", "the servers are back, but clients pause before their next attempt"};
     case gave_up:
       return {"gave up",
-              "clients have closed their connections for good and must be restarted, "
-              "which client.maxReconnects of -1 prevents"};
+              "clients have stopped reconnecting and must be restarted, "
+              "which you can prevent by setting client.maxReconnects to -1"};
     case cut_link: return {"cut link", "the servers of some clients cannot reach the leader"};
-    case no_quorum: return {"no quorum", "too few replicas run and reach each other"};
-    case failover: return {"failover", "there is no quorum until people fail over to the other region"};
+    case no_quorum: return {"no quorum", "too few replicas are up and can reach each other"};
+    case failover: return {"failover", "there is no quorum until operators fail over to the other region"};
     case forced_restart:
-      return {"recovery", "there is no quorum until people force the surviving replicas into service"};
-    case restore: return {"restore", "people restore the data"};
-    case rebuild: return {"new start", "the cluster is set up again, without its data"};
+      return {"recovery", "there is no quorum until operators force the surviving replicas into service"};
+    case restore: return {"restore", "operators restore the data"};
+    case rebuild: return {"rebuild", "the cluster is rebuilt without its data"};
     case tokens: return {"login down", "the identity provider is down, and the tokens of clients expire"};
-    case program: return {"no service", "a gateway or another program that requests need is down"};
-    case lockout: return {"locked out", "clients cannot get in from outside, or the leader refuses calls"};
-    case stall: return {"stall", "a leader or its disk stands still"};
+    case program: return {"no service", "a gateway or another service that requests need is down"};
+    case lockout: return {"locked out", "clients cannot connect from outside, or the leader refuses calls"};
+    case stall: return {"stall", "a leader or its disk hangs"};
     case full_disks: return {"full disks", "exports have stopped, so the disks are full"};
     case slowness: return {"slowness", "links or disks are too slow for the clients' timeout"};
-    case overload: return {"overload", "the brokers cannot carry the load"};
+    case overload: return {"overload", "the brokers cannot sustain the load"};
     case in_sync_set:
-      return {"ISR", "writes wait until a silent replica answers or has left the in-sync set"};
+      return {"ISR", "writes wait until an unresponsive replica responds or leaves the in-sync set"};
     case none: break;
   }
   return {};

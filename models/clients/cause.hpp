@@ -31,7 +31,7 @@ enum class Cause : std::uint8_t {
 
 struct CauseWords {
   std::string_view name;     // For a table: "keep-alive".
-  std::string_view meaning;  // A clause: "clients stay with a silent server until their keep-alive ends".
+  std::string_view meaning;  // A clause: "the replicas elect a new leader".
 };
 CauseWords words_of(Cause cause);
 std::string_view meaning_of_cause(std::string_view name);  // Empty if no cause has this name.

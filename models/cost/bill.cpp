@@ -13,7 +13,7 @@ Result<Money> sum_of(const Bill& bill, Takes takes) {
   for (const Item& item : bill.items) {
     if (!takes(item)) continue;
     const auto next = plus(sum, item.amount);
-    if (!next) return fail(Place{}, "the sum of this bill is more than can be counted");
+    if (!next) return fail(Place{}, "the total of this bill is too large to compute");
     sum = *next;
   }
   return sum;
@@ -50,10 +50,10 @@ Result<void> add(Bill& bill, Item item) {
   if (amount && amount->currency != bill.currency) {
     const auto rate = std::find_if(bill.exchanges.begin(), bill.exchanges.end(), [&](const Exchange& one) { return one.from == amount->currency; });
     if (rate == bill.exchanges.end())
-      return fail(Place{}, "no rate of exchange from " + amount->currency + " to " + bill.currency + " is given, for " + item.what);
+      return fail(Place{}, "no exchange rate from " + amount->currency + " to " + bill.currency + " is given for " + item.what);
     amount = convert(*amount, *rate);
   }
-  if (!amount) return fail(Place{}, "more than can be counted: " + item.what);
+  if (!amount) return fail(Place{}, "this amount is too large to compute: " + item.what);
   item.amount = *std::move(amount);
   bill.items.push_back(std::move(item));
   return {};
@@ -75,10 +75,10 @@ Result<void> add_hardware(Bill& bill, const PriceBook& book, const HardwarePrice
   const auto supported = product(count, hardware.support_per_year);
   auto energy = product(hardware.kilowatts, hardware.power_usage_effectiveness);
   if (energy) energy = product(*energy, hours);
-  if (!bought || !supported || !energy) return fail(Place{}, "more than can be counted: " + what);
+  if (!bought || !supported || !energy) return fail(Place{}, "this amount is too large to compute: " + what);
   const std::array<Item, 4> items{{
       {.category = Category::compute,
-       .what = what + ": write-off over " + std::to_string(hardware.life_years) + " years, with spares",
+       .what = what + ": depreciation over " + std::to_string(hardware.life_years) + " years, with spares",
        .quantity = *bought,
        .unit = "machine",
        .unit_price = purchase,
@@ -92,7 +92,7 @@ Result<void> add_hardware(Bill& bill, const PriceBook& book, const HardwarePrice
        .unit_price = {hardware.per_rack_unit_month, book.currency},
        .source = source},
       {.category = Category::compute,
-       .what = what + ": support, a share of the purchase a year",
+       .what = what + ": support, as a yearly share of the purchase price",
        .quantity = *supported,
        .unit = "purchase a year",
        .unit_price = purchase,

@@ -57,7 +57,7 @@ Result<void> add_traffic(Bill& bill, const PriceBook& book, const std::vector<Fl
       continue;
     }
     const auto quantity = gigabytes_a_month(flow.bytes_per_s * (price->per == Unit::gib ? 1e9 / 0x1p30 : 1));
-    if (!quantity) return fail(Place{}, "more than can be counted: " + flow.what + ", " + way(flow));
+    if (!quantity) return fail(Place{}, "this amount is too large to compute: " + flow.what + ", " + way(flow));
     Item item{.category = Category::traffic,
               .what = flow.what + ", " + way(flow),
               .quantity = *quantity,

@@ -60,7 +60,7 @@ Result<std::vector<std::uint32_t>> in_order_of_need(const std::vector<Component>
   if (circle.empty()) return finished;
   std::string names;
   for (const std::uint32_t c : circle) names += components[c].name + " needs ";
-  return fail({}, names + components[circle.front()].name + ": none of them could ever start");
+  return fail({}, names + components[circle.front()].name + ", so none of them could ever start");
 }
 
 bool asks_for_a_partition(const Expression& expression) {

@@ -12,7 +12,7 @@
 namespace nines::analysis {
 namespace {
 
-// Whether the cluster can remove a server that nobody joins again.
+// Whether the cluster can remove a server that nobody adds back.
 bool only_shrinks(const world::Cluster& cluster) {
   const world::Membership& members = cluster.members;
   return members.healing.rejoining && !members.healing.rejoining->takes && std::ssize(world::holders_of(cluster, 0)) > members.least_voters;
@@ -71,10 +71,10 @@ const char* why_too_rough(Mechanism what) {
     case Mechanism::failover: return "failovers (operations.failover) overlap with other faults";
     case Mechanism::restore: return "other faults delay the restore of a backup (operations.backup)";
     case Mechanism::last_replica: return "other faults hit the last replica (operations.lastReplica)";
-    case Mechanism::upgrade: return "rolling updates (operations.upgrades) meet other faults or each other";
+    case Mechanism::upgrade: return "rolling updates (operations.upgrades) overlap with other faults or with each other";
     case Mechanism::replacement: return "replacements of nodes (operations.nodeReplacement) wait for a zone or for machines";
-    case Mechanism::rejoining: return "removed servers wait to be joined again (operations.memberReplacement) while other faults occur";
-    default: return "planned work meets the disruption budget (operations.maxUnavailable)";
+    case Mechanism::rejoining: return "removed servers wait to be added back (operations.memberReplacement) while other faults occur";
+    default: return "planned work is blocked by the disruption budget (operations.maxUnavailable)";
   }
 }
 
@@ -113,18 +113,19 @@ std::optional<Omitted> first_obstacle(const world::Options& world) {
 std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
   const auto because = [](Mechanism what, std::string why) { return Omitted{what, Omitted::How::needs_simulation, std::move(why)}; };
   if (std::ranges::any_of(world.clusters, has_in_sync_replicas))
-    return because(Mechanism::in_sync, "the in-sync replicas depend on the order of faults, and the exact method only counts the replicas that run");
+    return because(Mechanism::in_sync, "the in-sync replicas depend on the order of faults, but the exact method only counts the running replicas");
   if (world::has_script(world))
-    return because(Mechanism::script, "scripted faults come at their own times, and the exact method knows only what comes at random");
-  if (world.trace) return because(Mechanism::trace, "a recorded trace happens as it happened, and the exact method knows only what comes at random");
+    return because(Mechanism::script, "scripted faults happen at fixed times, but the exact method supports only random faults");
+  if (world.trace)
+    return because(Mechanism::trace, "a recorded trace replays faults at fixed times, but the exact method supports only random faults");
   if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& cluster) { return !cluster.members.replaces_empty; }) &&
       std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return traits(mode.effect).damages_disks(); }))
     return because(Mechanism::no_replacement, "members that nobody replaces (operations.memberReplacement) make each year worse than the last");
   if (std::any_of(world.clusters.begin(), world.clusters.end(), only_shrinks))
-    return because(Mechanism::rejoining, "removed servers that nobody joins again (operations.memberReplacement) make each year worse than the last");
+    return because(Mechanism::rejoining, "removed servers that nobody adds back (operations.memberReplacement) make each year worse than the last");
   const auto empties_in_updates = [](const failure::Mode& mode) { return mode.rollout && traits(mode.effect).damages_disks(); };
   if (std::ranges::any_of(world.modes, empties_in_updates))
-    return because(Mechanism::upgrade, "each step of a rolling update empties a broker, and the exact method does not know how far it is refilled");
+    return because(Mechanism::upgrade, "each step of a rolling update empties a broker, and the exact method cannot track how far it has caught up");
   if (auto why = unsolved_repair(world.modes, world::site_of(world))) return because(Mechanism::waiting_repairs, std::move(*why));
   return std::nullopt;
 }
@@ -148,7 +149,8 @@ std::vector<Omitted> procedures_of(const world::Options& world) {
   if (std::any_of(world.last_replicas.begin(), world.last_replicas.end(), [](const world::LastReplica& steps) { return !steps.is_improvised; }))
     add(Mechanism::last_replica, "forcing the last replica is approximated: each loss of a majority costs the mean time to decide and to force");
   if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.rollout.has_value(); }))
-    add(Mechanism::upgrade, "rolling updates are approximated: each costs what an undisturbed one does, plus the faults during its steps");
+    add(Mechanism::upgrade,
+        "rolling updates are approximated: each costs the downtime of an undisturbed update, plus that of the faults during its steps");
   if (std::any_of(world.modes.begin(), world.modes.end(), [](const failure::Mode& mode) { return mode.replacement.has_value(); }))
     add(Mechanism::replacement, "replacements of nodes are approximated: each takes as long as if it were the only fault");
   return all;
@@ -157,15 +159,17 @@ std::vector<Omitted> procedures_of(const world::Options& world) {
 std::vector<Omitted> approximations_of(const world::Options& world) {
   std::vector<Omitted> all = procedures_of(world);
   if (!clusters_with_empty_waits(world).empty())
-    all.push_back({Mechanism::empty_wait, Omitted::How::approximated,
-                   "the wait of new members is approximated: a broker that has lost its disk votes again only when the others have a quorum"});
+    all.push_back(
+        {Mechanism::empty_wait, Omitted::How::approximated,
+         "the waiting time of new members is approximated: a broker that has lost its disk votes again only when the others have a quorum"});
   if (std::any_of(world.last_replicas.begin(), world.last_replicas.end(),
                   [&](const world::LastReplica& steps) { return improvising_matters(world, steps); }))
-    all.push_back({Mechanism::improvised, Omitted::How::approximated,
-                   "a majority that has lost its disks costs the assumed time in which people improvise a recovery (see operations.lastReplica)"});
+    all.push_back(
+        {Mechanism::improvised, Omitted::How::approximated,
+         "a majority that has lost its disks costs the assumed time that operators need to improvise a recovery (see operations.lastReplica)"});
   if (std::any_of(world.clusters.begin(), world.clusters.end(), [](const world::Cluster& cluster) { return cluster.members.healing.acts(); }))
     all.push_back({Mechanism::healing, Omitted::How::approximated,
-                   "the removal or replacement of members that stay away is approximated, from what it does to pairs of faults"});
+                   "the removal or replacement of members that stay down is approximated from its effect on pairs of faults"});
   return all;
 }
 

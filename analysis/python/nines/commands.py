@@ -85,7 +85,7 @@ def sweep(scenario: Scenario, *, vary: Mapping[str, Any] | None = None, axes: Ma
     if keys and axes is None:
         raise UsageError(f"{' and '.join(keys)}= can be used only with axes=; a sweep file has its own")
     if options.get("resume") and out is None:
-        raise UsageError("resume= needs out=, the file next to which the journal lies")
+        raise UsageError("resume= needs out=, because the journal is stored next to that file")
     if isinstance(scenario, Result):
         scenario = scenario.scenario()
     if options.get("resume") and isinstance(scenario, Design):
@@ -174,7 +174,7 @@ def _batch(scenarios: Sequence[Scenario], options: dict[str, Any], out: Out, pro
     if not scenarios:
         raise UsageError("the list of scenarios is empty")
     if options.get("resume") and out is None:
-        raise UsageError("resume= needs out=, the file next to which the journal lies")
+        raise UsageError("resume= needs out=, because the journal is stored next to that file")
     asked = _files(out, "run")
     with recall.temporary_folder() as folder:
         operands = [_operand("batch", scenario, folder, number) for number, scenario in enumerate(scenarios, start=1)]
@@ -202,7 +202,7 @@ def _files(out: Out, command: str) -> list[pathlib.Path]:
     files = [pathlib.Path(file).expanduser() for file in ([out] if isinstance(out, (str, os.PathLike)) else out or [])]
     for file in files:
         if file.suffix not in _ENDINGS or (file.suffix in (".mmd", ".dot") and command != "explain"):
-            raise UsageError(f"out= cannot write {file.name}: 'nines {command} --help' lists the endings of -o")
+            raise UsageError(f"out= cannot write {file.name}: 'nines {command} --help' lists the file extensions that -o supports")
     return files
 
 

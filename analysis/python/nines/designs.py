@@ -111,7 +111,7 @@ class _Searched(Designs):
 
     def to_dataframe(self, intervals: bool = False) -> pd.DataFrame:
         if self.hdf5 is None:
-            warnings.warn("JSON holds only the designs that the answer names; an .h5 file holds all designs", NinesWarning, stacklevel=2)
+            warnings.warn("JSON holds only the designs that the result names; an .h5 file holds all designs", NinesWarning, stacklevel=2)
         return self._read(intervals, self._standings)
 
     def scenario(self, row: "int | pd.Series | None" = None) -> Design:
@@ -125,7 +125,7 @@ class _Searched(Designs):
         points = self._points()
         index = row.name if isinstance(row, pd.Series) else row
         if isinstance(index, bool) or not isinstance(index, (int, np.integer)) or not 0 <= index < len(points):
-            raise UsageError(f"scenario() takes one row of to_dataframe() or its index, from 0 to {len(points) - 1}")
+            raise UsageError(f"scenario() needs one row of to_dataframe() or its index, from 0 to {len(points) - 1}")
         return Design(f"design {index}", best.source, int(points[index]))
 
     def plot_board(self) -> Any:

@@ -62,8 +62,8 @@ def failure(exit_code: int, messages: str) -> Error:
     """The exception for a program that gave no answer."""
     if exit_code in REFUSALS:
         return REFUSALS[exit_code](messages)
-    how = f"was ended by a signal ({signal.strsignal(-exit_code)})" if exit_code < 0 else f"ended with exit code {exit_code}"
-    return ProgramError(f"nines {how} and gave no answer\n{messages}".rstrip())
+    how = f"was killed by a signal ({signal.strsignal(-exit_code)})" if exit_code < 0 else f"exited with code {exit_code}"
+    return ProgramError(f"nines {how} and gave no result\n{messages}".rstrip())
 
 
 def _problems_in(text: str) -> list[Problem]:

@@ -57,7 +57,7 @@ std::string remark_on(const Design& design, Question::Kind kind) {
   if (const std::string caveat = requests_caveat(verdict); !caveat.empty())
     return verdict_text(verdict) + ", but " + caveat;
   if (!verdict.scope.decided_by.empty() && verdict.requirements > 0)
-    return verdict_text(verdict) + ", but an assumption decides that";
+    return verdict_text(verdict) + ", but that depends on an assumption";
   return is_list ? verdict_text(verdict) : "";
 }
 

@@ -111,9 +111,9 @@ class Changes {
     const bool is_gain = resilience(*is) > resilience(*was);
     const char* verb = resilience(*is) == 2   ? "survives a "
                        : resilience(*is) == 0 ? "does not survive a "
-                       : is_gain              ? "recovers from a lost "
-                                              : "only recovers from a lost ";
-    const std::string words = verb + place_called(kind, to_);
+                       : is_gain              ? "recovers from a "
+                                              : "does not fully survive a ";
+    const std::string words = verb + place_called(kind, to_) + " failure";
     // A gain counts more for a larger place, and a loss for a smaller one, which fails more often.
     all_.push_back(
         {is_gain, weight_of_survival + (is_gain ? 1 : -1) * static_cast<double>(kind), words, words});
@@ -148,7 +148,8 @@ class Changes {
       all_.push_back(
           {true, log_ratio(was, is), by + " less downtime", "saves " + by + " of downtime a year"});
     else
-      all_.push_back({false, log_ratio(was, is), by + " more downtime", "is down " + by + " more a year"});
+      all_.push_back(
+          {false, log_ratio(was, is), by + " more downtime", "adds " + by + " of downtime a year"});
   }
 
   // The downtime includes them, so they weigh half.
@@ -306,7 +307,7 @@ std::string held_back_said(const Design& from, const Design& to) {
   const double before = from.brokers_per_s.value_or(was), after = to.brokers_per_s.value_or(0);
   const bool is_held_back =
       after > before && matters.is_exceeded(before, after) && !matters.is_exceeded(was, is);
-  return is_held_back ? " The assumed storage keeps the throughput from rising." : "";
+  return is_held_back ? " The assumed size of the secondary storage limits the throughput." : "";
 }
 
 bool gains_anything(const Design& from, const Design& to, std::span<const std::string> varied) {
@@ -337,7 +338,7 @@ std::optional<Step> step_to(const Design& design, const Design* base, const Show
   const std::string gains = listed(texts_of(changes.gains(), &Change::clause));
   const std::string losses = listed(texts_of(changes.losses(), &Change::clause));
   const std::string effect = !gains.empty()    ? "It " + gains + (losses.empty() ? "" : ", but " + losses)
-                             : !losses.empty() ? "It gains nothing measurable, and " + losses
+                             : !losses.empty() ? "It has no measurable gain, and " + losses
                                                : "It has no measurable gain";
   return Step{base->label, base_said(*base, design), cost, money_said(cost, currency_of(design)),
               effect + '.' + held_back_said(*base, design)};

@@ -98,7 +98,7 @@ class Headline {
   std::string reason_said() const {
     if (!question_.reason.empty() || named_.standing != "Recommended") return question_.reason;
     if (question_.basis == Question::Basis::total)
-      return "It has the lowest yearly total of bill and failed requests.";
+      return "It has the lowest yearly total (the bill plus failed requests).";
     return do_prices_differ_ ? "It is the cheapest design that meets every requirement." : "";
   }
 
@@ -106,7 +106,7 @@ class Headline {
     const auto is_open = [](const Design& one) { return !one.is_ruled_out() && !one.verdict.is_met(); };
     const auto is_ruled_out = [](const Design& one) { return one.is_ruled_out(); };
     if (std::ranges::any_of(question_.designs, is_open))
-      board_.headline = "No design is sure to meet every requirement";
+      board_.headline = "No design is certain to meet every requirement";
     else if (std::ranges::none_of(question_.designs, is_ruled_out))
       board_.headline = "No design has figures";
     else
@@ -125,19 +125,18 @@ class Headline {
     const auto rivals = std::ranges::count_if(question_.designs, is_rival),
                ties = std::ranges::count_if(question_.designs, is_tied);
     if (rivals > 0 && ties == rivals) {
-      board_.headline = "The downtimes of the designs cannot be told apart within their uncertainty";
+      board_.headline = "The differences in downtime are smaller than the uncertainty";
     } else {
       named_.standing = rivals > 0 ? "Least downtime" : "Only choice";
       board_.headline =
           fmt::format("{}: {}, with {} min {}a year", named_.standing, called(first),
                       said(first.value(named::downtime).value_or(0)), rivals > 0 ? "" : "of downtime ");
-      if (ties > 0)
-        board_.sentences.emplace_back("At least one other design is as good within the uncertainty.");
+      if (ties > 0) board_.sentences.emplace_back("At least one other design is too close to call.");
     }
     if (rivals == 0) return;
     board_.sentences.push_back(has_prices_
                                    ? "Each design costs " + money(price_of(first).value_or(0)) + " a month."
-                                   : "The designs have no prices that can be compared.");
+                                   : "The designs have no comparable prices.");
   }
 
   void put_fragility() {
@@ -146,7 +145,7 @@ class Headline {
     const std::string zone = first.places.zone, it = named_.standing.empty() ? first.label : "it";
     std::vector<std::string>& sentences = board_.sentences;
     if (survives(loss))
-      sentences.push_back(fmt::format("Chance decides whether {} survives a {}.", it, zone));
+      sentences.push_back(fmt::format("Chance decides whether {} survives a {} outage.", it, zone));
     else if (mark_of(loss) == FailureMark::down)
       sentences.push_back(fmt::format("A {} outage stops {} for {}.", zone, it, time_said(loss.seconds)));
     else if (stays_overloaded(loss))
@@ -156,17 +155,20 @@ class Headline {
     if (named_.safer == nullptr) {
       const bool may_have_one =
           question_.others > 0 || std::ranges::any_of(question_.designs, &Design::survives_zone);
-      const char* which = !may_have_one ? "here" : board_.is_judged ? "that fits" : "that works";
-      sentences.push_back(fmt::format("No design {} survives a {}.", which, zone));
+      const char* which = !may_have_one      ? "here"
+                          : board_.is_judged ? "that meets the requirements"
+                                             : "that works";
+      sentences.push_back(fmt::format("No design {} survives a {} outage.", which, zone));
       return;
     }
     const double more = price_of(*named_.safer).value_or(0) - price_of(first).value_or(0);
     if (has_prices_ && more != 0)
-      sentences.push_back(fmt::format("The cheapest that survives a {} is {}, for {} {}.", zone,
+      sentences.push_back(fmt::format("The cheapest design that survives a {} outage is {}, for {} {}.", zone,
                                       called(*named_.safer), money(std::fabs(more)),
                                       more > 0 ? "more" : "less"));
     else
-      sentences.push_back(fmt::format("A design that survives a {} is {}.", zone, called(*named_.safer)));
+      sentences.push_back(
+          fmt::format("A design that survives a {} outage is {}.", zone, called(*named_.safer)));
   }
 
   void put_survival() {
@@ -177,7 +179,7 @@ class Headline {
     const Design& other = *named_.cheapest;
     const double less = price_of(first).value_or(0) - price_of(other).value_or(0);
     const bool is_fragile = other.loss(LossKind::zone) && !other.survives_zone();
-    const std::string flaw = is_fragile ? fmt::format(", but does not survive a {}", first.places.zone)
+    const std::string flaw = is_fragile ? fmt::format(", but does not survive a {} outage", first.places.zone)
                              : other.is_ruled_out() ? ", but is ruled out"
                                                     : "";
     board_.sentences.push_back(

@@ -84,14 +84,15 @@ std::string span_said(std::pair<double, double> span) {
 
 std::string systemic_note(const Shown& shown, const Board& board) {
   if (board.columns[quorum_column].metric == named::quorum_per_year)
-    return "The quorum losses include operator errors and bugs, which this result does not record apart.";
+    return "The quorum losses include operator errors and bugs, which this result does not record "
+           "separately.";
   const auto minutes = span_of(shown, named::downtime_systemic),
              losses = span_of(shown, named::quorum_systemic);
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "{} errors and bugs cause {} min of this downtime. The table leaves out their quorum losses ({} a "
-      "year).",
+      "{} errors and bugs cause {} min of this downtime. The table does not count the quorum losses that "
+      "they cause ({} per year).",
       is_assumed ? "At assumed rates, operator" : "Operator", span_said(*minutes), span_said(*losses));
 }
 
@@ -105,8 +106,9 @@ std::string lost_data_note(const Shown& shown, LossKind outage, LossKind destruc
                                         : "all") +
            " data";
   });
-  return lost.empty() ? ""
-                      : fmt::format("A destroyed {} loses {}.", place_called(outage, *shown.front()), lost);
+  return lost.empty()
+             ? ""
+             : fmt::format("If a {} is destroyed, you lose {}.", place_called(outage, *shown.front()), lost);
 }
 
 // Of the designs whose rate of data loss may be far higher than expected, the worst.
@@ -121,8 +123,8 @@ std::string open_data_loss_note(const Shown& shown) {
   std::erase_if(worst, [&](const Design* one) {
     return worst_rate(one) <= 0 || frequency_said(worst_rate(one)) != frequency_said(most);
   });
-  return fmt::format("The data loss{} is uncertain, at worst {}.", designs_called(worst, shown),
-                     frequency_said(most));
+  return fmt::format("The rate of data loss{} is uncertain. At worst, it is {}.",
+                     designs_called(worst, shown), frequency_said(most));
 }
 
 std::string frequent_data_loss_note(const Shown& shown) {
@@ -131,7 +133,7 @@ std::string frequent_data_loss_note(const Shown& shown) {
     const double per_year = design.value(named::data_loss).value_or(0);
     return per_year > once_in_a_century ? "once in " + interval_said(per_year) : "";
   });
-  return rates.empty() ? "" : "Data are lost " + rates + '.';
+  return rates.empty() ? "" : "Data is lost " + rates + '.';
 }
 
 std::string untested_note(const Shown& shown) {
@@ -150,7 +152,7 @@ std::string chance_note(const Shown& shown) {
     return chance > 0 && chance < 1 ? installations_said(*design.find(named::survives_zone)) : "";
   });
   return chances.empty() ? ""
-                         : fmt::format("Chance decides the layout over {}s, and {}.",
+                         : fmt::format("The placement across {}s is random, and {}.",
                                        shown.front()->places.zone, chances);
 }
 
@@ -173,8 +175,8 @@ std::string commands_note(const Shown& shown) {
 std::string storage_note(const Shown& shown) {
   if (std::ranges::none_of(shown, [](const Design* design) { return design->brokers_per_s.has_value(); }))
     return {};
-  return "A secondary storage of assumed size, which is not on the bill, limits the throughput. The brokers "
-         "alone sustain the figure in brackets.";
+  return "The secondary storage limits the throughput. Its size is assumed, and its cost is not included. "
+         "The brokers alone sustain the figure in brackets.";
 }
 
 }  // namespace
@@ -211,7 +213,7 @@ std::vector<std::string> notes_of(const Shown& all, const Board& board) {
       frequent_data_loss_note(shown),
       open_data_loss_note(shown),
       workers_note(shown),
-      has_clusters ? "With several clusters, each figure is that of the worst one." : ""};
+      has_clusters ? "With several clusters, each figure shows the worst cluster." : ""};
   std::erase(notes, "");
   return notes;
 }

@@ -24,6 +24,9 @@ bool is_unbounded(const Metric& metric) { return !metric.value && !metric.high &
 
 std::string in_cluster(std::string_view cluster, const std::string& name) { return cluster.empty() ? name : std::string(cluster) + '.' + name; }
 
+// Results of earlier releases store another name for a rebuild.
+std::string cause_today(const std::string& stored) { return stored == "new start" ? std::string(words_of(FailureCause::rebuild).name) : stored; }
+
 std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& time, const Metrics& metrics) {
   const std::string_view cluster = MetricName(time).cluster();
   const Metric *share = find(metrics, in_cluster(cluster, loss.share)), *data = find(metrics, in_cluster(cluster, loss.data));
@@ -42,7 +45,7 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
                      .lost_s = data->value.value_or(without_end),
                      .per_year = often != nullptr ? often->value.value_or(0) : 0,
                      .is_lower_bound = time.bound() == Bound::at_least || is_of_dials,
-                     .cause = is_of_dials ? std::string(words_of(FailureCause::keep_alive).name) : time.detail,
+                     .cause = is_of_dials ? std::string(words_of(FailureCause::keep_alive).name) : cause_today(time.detail),
                      .reason = data->detail,
                      .worker_wait_s = of_workers("worker_wait"),
                      .worker_share = of_workers("worker_share"),
@@ -224,7 +227,7 @@ std::string failing_said(const LossOutcome& loss, std::string_view verb) {
 std::string workers_said(const LossOutcome& loss) {
   if (loss.worker_wait_s <= loss.seconds) return {};
   const std::string share = loss.worker_share < 0.005 ? "< 1" : fixed(100 * loss.worker_share, 0);
-  return share + " % of job workers get no job for " + (loss.may_workers_wait_longer ? "over " : "") + time_said(loss.worker_wait_s);
+  return share + " % of job workers stall for " + (loss.may_workers_wait_longer ? "over " : "") + time_said(loss.worker_wait_s);
 }
 
 std::string lost_said(const LossOutcome& loss) {

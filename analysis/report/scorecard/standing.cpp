@@ -181,7 +181,7 @@ std::string less_safe_said(const DesignStanding& chosen, const DesignStanding& o
   const std::string clauses = given_up_said(chosen, other);
   if (clauses.empty()) return {};
   const bool gains_more = given_up(other, chosen).size() > given_up(chosen, other).size();
-  return (gains_more ? "not in every way safer than " : "less safe than ") + name_of_other + ": " + clauses;
+  return (gains_more ? "in some ways less safe than " : "less safe than ") + name_of_other + ": " + clauses;
 }
 
 void Shortlist::add(std::uint64_t design, DesignStanding standing) {

@@ -27,8 +27,12 @@ AnswerLine line_at(const Scorecard& card, std::size_t r, ScoreDetail detail) {
   AnswerLine line{card[r].title, card[r].words, card[r].mark};
   if (card[r].row->metric == named::uptime_all && card[r].value) line.topic = AnswerLine::Topic::downtime;
   for (++r; detail == ScoreDetail::brief && r < card.size() && card[r].row->place == ScoreRow::Place::previous_line; ++r) {
-    line.words +=
-        "; " + in_sentence(card[r].title) + (card[r].is_known ? " " : ": ") + (card[r].row->metric == named::latency_p99 ? card[r].words : card[r].text);
+    const std::string title = in_sentence(card[r].title);
+    const std::string& figure = card[r].row->metric == named::latency_p99 ? card[r].words : card[r].text;
+    if (card[r].is_known && card[r].row->metric == named::throughput_zone_lost)
+      line.words += "; " + figure + ' ' + title;
+    else
+      line.words += "; " + title + (card[r].is_known ? " " : ": ") + figure;
     if (card[r].mark == AnswerLine::Mark::bad) line.mark = card[r].mark;
   }
   return line;
@@ -122,7 +126,7 @@ Note note_on_database(const LossOutcome& loss) {
   return {"the database is down for " + time_said(loss.database_s) + ", " + loss.database_how, loss.database_s};
 }
 
-// "Lost node, disk or zone: 21 % of job workers get no job for 2.4 min." A brief table has only the worst of these.
+// "After losing a node, disk or zone, 21 % of job workers stall for 2.4 min." A brief table has only the worst of these.
 std::vector<std::string> notes_of(const Scorecard& card, ScoreDetail detail, Note (*note_on)(const LossOutcome&)) {
   std::vector<Note> all;
   for (const Score& score : card) {
@@ -131,14 +135,14 @@ std::vector<std::string> notes_of(const Scorecard& card, ScoreDetail detail, Not
     const auto same = std::ranges::find(all, own.words, &Note::words);
     Note& note = same != all.end() ? *same : all.emplace_back(own);
     if (std::ranges::count(note.places, noun_of(score)) == 0)
-      note.places.push_back(noun_of(score) + (score.title.ends_with("destroyed") && score.loss->database_s > 0 ? " (for good)" : ""));
+      note.places.push_back(noun_of(score) + (score.title.ends_with("destroyed") && score.loss->database_s > 0 ? " permanently" : ""));
   }
   if (detail == ScoreDetail::brief && !all.empty()) all = {std::ranges::max(all, {}, &Note::waited_s)};
   std::vector<std::string> notes;
   for (const Note& note : all) {
     std::string places;
     for (const std::string& place : note.places) places += (places.empty() ? "" : place == note.places.back() ? " or " : ", ") + place;
-    notes.push_back("Lost " + places + ": " + note.words + '.');
+    notes.push_back((places.starts_with("data") ? "After losing " : "After losing a ") + places + ", " + note.words + '.');
   }
   return notes;
 }
@@ -150,8 +154,8 @@ std::string causes_note(std::span<const NamedScorecard> clusters) {
     for (const Score& score : cluster.card)
       if (score.loss && !meaning_of_cause(score.loss->cause).empty() && seen.insert(score.loss->cause).second)
         note += ' ' + capitalized(score.loss->cause) + ": " + std::string(meaning_of_cause(score.loss->cause)) + '.';
-  return "Each failure hits its worst place and lasts its mean time. The cluster recovers by itself within a minute (✓), recovers slowly, by "
-         "hand or partly (▲), or stays down until the failure ends (✗)." +
+  return "Each row assumes that the failure hits the worst place and lasts for its mean duration. The cluster recovers by itself within a minute "
+         "(✓), recovers slowly, by hand or partly (▲), or stays down until the failure ends (✗)." +
          note;
 }
 
@@ -177,13 +181,13 @@ AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail det
   AnswerTable table{.headings = {{"Failure"}, {"Once in"}, {"Requests that fail"}, {"Data lost"}}, .is_tight = true};
   const auto groups = by_value<Rows>(clusters, [&](const Scorecard& card) { return loss_cells(card, detail); });
   for (const auto& [rows, names] : groups) {
-    if (groups.size() > 1) table.rows.push_back({"Of " + names + ':', "", "", ""});
+    if (groups.size() > 1) table.rows.push_back({"For " + names + ':', "", "", ""});
     table.rows.insert(table.rows.end(), rows.begin(), rows.end());
   }
   for (const auto note_on : {note_on_workers, note_on_database}) {
     const auto waits = by_value<std::vector<std::string>>(clusters, [&](const Scorecard& card) { return notes_of(card, detail, note_on); });
     for (const auto& [notes, names] : waits)
-      for (const std::string& note : notes) table.notes.push_back(waits.size() > 1 ? "Of " + names + ", " + in_sentence(note) : note);
+      for (const std::string& note : notes) table.notes.push_back(waits.size() > 1 ? "For " + names + ", " + in_sentence(note) : note);
   }
   if (detail == ScoreDetail::whole && !table.rows.empty() && table.rows.front().back() != not_recorded) table.notes.push_back(causes_note(clusters));
   return table;
@@ -219,7 +223,7 @@ Sheet scorecard_sheet(const Scorecard& card) {
       .key = "scorecard",
       .title = {},
       .method =
-          "the metrics have the limits and methods; of several clusters, each row shows the worst, but the text of the availability is that of all "
+          "see the metrics for intervals and methods; with several clusters, each row shows the worst one, but the availability text covers all "
           "at once",
       .columns = {{"row", "", ""}, {"title", "", ""}, {"text", "", ""}, {"words", "", ""}, {"metric", "", ""}, {"value", "", "that of the metric"}},
       .rows = {},

@@ -60,7 +60,7 @@ class ClusterImpacts {
         impact.places = static_cast<double>(places) * succession.probability;
         const bool stays_out = impact.cause == FailureCause::rebuild && !plan_.options.clusters[cluster_].members.replaces_empty;
         const bool waits_for_repair = mode.repair != written.repair && impact.time.value >= world::mean_repair_s(mode);
-        if (outcome.omits_people || stays_out || waits_for_repair) impact.omitted_wait = "people or parts";
+        if (outcome.omits_people || stays_out || waits_for_repair) impact.omitted_wait = "operators or spare parts";
         if (impact.cause == FailureCause::overload) impact.omitted_wait = "leaders to move back";
         if (may_elect_again(mode, hit, impact)) impact.omitted_wait = "further elections";
         all.emplace_back(impact, hit);

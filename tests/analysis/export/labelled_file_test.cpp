@@ -44,7 +44,7 @@ TEST(LabelledFile, AfterAnErrorNothingMatters) {
   for (int n = 0; n < 100'000; ++n) file->append(column, value);
   const Result<void> done = file->finish();
   ASSERT_FALSE(done);
-  EXPECT_NE(done.error()[0].what.find("HDF5 refused to make n"), std::string::npos) << done.error()[0].what;
+  EXPECT_NE(done.error()[0].what.find("HDF5 could not create n"), std::string::npos) << done.error()[0].what;
   EXPECT_TRUE(folder.empty());
 }
 

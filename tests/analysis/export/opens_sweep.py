@@ -38,7 +38,7 @@ def check_variables(sweep):
     uptime = sweep["uptime.all"]
     assert uptime.attrs["units"] == "1" and uptime.attrs["method"] == "gamma interval" and uptime.attrs["metric"] == "uptime.all", uptime.attrs
     assert uptime.attrs["long_name"] == "share of time in which every partition is writable"
-    assert sweep["failover.p99"].attrs["method"].startswith("differs between points") and "method_differs" in sweep["failover.p99"].attrs
+    assert sweep["failover.p99"].attrs["method"].startswith("differs between designs") and "method_differs" in sweep["failover.p99"].attrs
     assert sweep["client.r:a.uptime"].attrs["metric"] == "client.r/a.uptime"
     assert sweep["cost.month.EUR:month"].attrs["units"] == "EUR/month" and sweep["cost.month.EUR:month"].attrs["metric"] == "cost.month"
     assert sweep["expectations"].dtype == "int8" and sweep["included"].dtype == "int8" and sweep["replications"].dtype == "int64"

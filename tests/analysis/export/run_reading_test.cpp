@@ -107,7 +107,7 @@ TEST(RunReading, RefusesWhatIsNoRun) {
   ASSERT_TRUE(is_hdf5(folder / "other.h5"));
   const auto run = read_run(folder / "other.h5");
   ASSERT_FALSE(run);
-  EXPECT_NE(run.error()[0].what.find("other.h5: it is not the file of a run: 'scenario' is not there"), std::string::npos) << run.error()[0].what;
+  EXPECT_NE(run.error()[0].what.find("other.h5: it is not the file of a run: 'scenario' is missing"), std::string::npos) << run.error()[0].what;
 }
 
 std::string content(const std::string& path) {

@@ -87,7 +87,7 @@ TEST(SweepFile, AMetricNobodyAnnouncedIsOurMistake) {
 TEST(SweepFile, AnAxisWithTheNameOfAnythingElseIsRefusedBeforeTheWork) {
   SweepShape shape = small_sweep();
   shape.dimensions[2].name = "replications";
-  EXPECT_NE(why_not(shape).find("two things of this sweep would be called 'replications'"), std::string::npos) << why_not(shape);
+  EXPECT_NE(why_not(shape).find("two variables of this sweep would be called 'replications'"), std::string::npos) << why_not(shape);
   shape.dimensions[2].name = "uptime.all.low";
   EXPECT_NE(why_not(shape).find("'uptime.all.low'"), std::string::npos) << why_not(shape);
   shape.dimensions[2].name = "cluster.replication";

@@ -268,7 +268,7 @@ class Sweeps(Case):
 
     def test_the_json_of_a_sweep_says_that_it_lacks_designs(self):
         SWEEP.save("sweep.json")
-        with self.assertWarnsRegex(nines.NinesWarning, "only the designs that the answer names"):
+        with self.assertWarnsRegex(nines.NinesWarning, "only the designs that the result names"):
             nines.open("sweep.json").to_dataframe()
 
     def test_html_is_escaped(self):

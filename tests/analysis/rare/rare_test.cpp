@@ -128,11 +128,11 @@ TEST(RareEvents, AreRefusedWithTheReason) {
     return estimate.refused;
   };
   const failure::Mode node_loss = exponential_mode("node-loss", Scope::node, Effect::stop, 2000h, 1h);
-  EXPECT_THAT(refusal(exponential_mode("slow", Scope::node, Effect::slow, 20h, 1s)), HasSubstr("nothing that fails here"));
+  EXPECT_THAT(refusal(exponential_mode("slow", Scope::node, Effect::slow, 20h, 1s)), HasSubstr("no failure in this scenario"));
   failure::Mode endless = node_loss;
   endless.duration = Law::pareto(1h, 0.9);
-  EXPECT_THAT(refusal(endless), HasSubstr("without a mean"));
-  EXPECT_THAT(refusal(exponential_mode("node-loss", Scope::node, Effect::stop, 1h, 100'000h)), HasSubstr("nothing is rare here"));
+  EXPECT_THAT(refusal(endless), HasSubstr("without a finite mean"));
+  EXPECT_THAT(refusal(exponential_mode("node-loss", Scope::node, Effect::stop, 1h, 100'000h)), HasSubstr("failures are not rare here"));
   RareOptions hasty;
   hasty.most_changes = 100;
   hasty.batch = 50;
@@ -155,7 +155,7 @@ TEST(RareEvents, WithWeightsThatCannotBeBelievedAreRefused) {
   Tally large_share;
   for (int i = 0; i < 4000; ++i) large_share.add({.weight = 1e-9, .likelihood = 1, .lost_s = 60});
   large_share.add({.weight = 1e-9, .likelihood = 1, .lost_s = 60 * 450});
-  EXPECT_THAT(large_share.objection(), HasSubstr("one path carries 10 %"));
+  EXPECT_THAT(large_share.objection(), HasSubstr("one path accounts for 10 %"));
   Tally off;
   for (int i = 0; i < 1000; ++i) off.add({.weight = 1e-9, .likelihood = i % 2 == 0 ? 0.5 : 1.3, .lost_s = 60});
   EXPECT_THAT(off.objection(), HasSubstr("mean likelihood ratio is 0.9 "));

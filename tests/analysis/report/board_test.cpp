@@ -104,8 +104,9 @@ TEST(Differences, AreThoseOfThePrintedFigures) {
   EXPECT_EQ(all[board::downtime_column].words, "31 min less");
   EXPECT_EQ(all[board::downtime_column].is_better, true);
   EXPECT_EQ(all[board::throughput_column].words, "the same");
-  EXPECT_EQ(board::trade_said(one, three), "It costs " + money_said(285, "USD") + " more. It survives a zone and saves 31 min of downtime a year.");
-  EXPECT_THAT(board::trade_said(three, one), HasSubstr(" less. It does not survive a zone and is down 31 min more a year."));
+  EXPECT_EQ(board::trade_said(one, three),
+            "It costs " + money_said(285, "USD") + " more. It survives a zone failure and saves 31 min of downtime a year.");
+  EXPECT_THAT(board::trade_said(three, one), HasSubstr(" less. It does not survive a zone failure and adds 31 min of downtime a year."));
 }
 
 TEST(Differences, CallNoFigureBetterThatCannotBeToldApart) {
@@ -134,10 +135,10 @@ TEST(Board, NamesTwoDesignsIfTheCheapestIsFragile) {
   const Board board = board_of({{"one", 509.4, 94.4, false}, {"far", 1537, 47}, {"three", 793.6, 62.6}}, {.chosen = 0});
   EXPECT_THAT(names_in(board), ElementsAre("one", "three", "far"));
   EXPECT_EQ(board::lead_of(board),
-            "Cheapest: one, for 509 USD a month. A zone outage stops it for 4.4 h. The cheapest that survives a zone is "
+            "Cheapest: one, for 509 USD a month. A zone outage stops it for 4.4 h. The cheapest design that survives a zone outage is "
             "three, for 285 USD more.");
   // The differences are those of the printed figures: 794 - 509 and 94 - 63.
-  EXPECT_EQ(board::step_said(board.rows[1]), "three: 285 USD more than one. It survives a zone and saves 31 min of downtime a year.");
+  EXPECT_EQ(board::step_said(board.rows[1]), "three: 285 USD more than one. It survives a zone failure and saves 31 min of downtime a year.");
   EXPECT_EQ(board.rows[2].step.value().from, "three");
 }
 
@@ -158,15 +159,15 @@ TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
 TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
   const Sample least{.name = "a", .minutes = 40, .error = 5}, tied{.name = "b", .minutes = 45, .error = 5};
   EXPECT_THAT(board::lead_of(board_of({least, tied, {.name = "c", .minutes = 90}})),
-              HasSubstr("Least downtime: a, with 40 min a year. At least one other design is as good within the uncertainty."));
-  EXPECT_THAT(board_of({least, tied}).headline, HasSubstr("cannot be told apart"));
+              HasSubstr("Least downtime: a, with 40 min a year. At least one other design is too close to call."));
+  EXPECT_THAT(board_of({least, tied}).headline, HasSubstr("smaller than the uncertainty"));
   EXPECT_THAT(board_of({least, {.name = "b", .verdict = Kind::missed}}).headline, HasSubstr("Only choice: a"));
 }
 
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(alike.notes.front(), HasSubstr("20 min of this downtime. The table leaves out their quorum losses (0.8 a year)"));
+  EXPECT_THAT(alike.notes.front(), HasSubstr("20 min of this downtime. The table does not count the quorum losses that they cause (0.8 per year)"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

@@ -125,7 +125,7 @@ TEST(Shortened, CutsTextThatHasNoTables) {
   for (int line = 0; line < 5000; ++line) text += "a line of text that says something\n";
   const std::string cut = shortened(text, 10'000);
   EXPECT_LE(cut.size(), 10'000u);
-  EXPECT_TRUE(cut.ends_with("something\n\n*The rest is left out: the whole answer is too long for this place.*\n"));
+  EXPECT_TRUE(cut.ends_with("something\n\n*The rest is left out, because the full result is too long to show here.*\n"));
   EXPECT_EQ(shortened(text, 0), "");
 }
 

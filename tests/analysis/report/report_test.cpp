@@ -128,7 +128,7 @@ TEST(Report, NoOutputCallsASilentWorldPerfect) {
 }
 
 TEST(Report, OfNothingSimulatedSaysSo) {
-  EXPECT_NE(table(quiet(0), Color::off).find("no answer yet"), std::string::npos);
+  EXPECT_NE(table(quiet(0), Color::off).find("no result yet"), std::string::npos);
   EXPECT_NE(json(quiet(0)).find("\"metrics\": {}"), std::string::npos);
 }
 

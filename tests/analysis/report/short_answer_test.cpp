@@ -58,30 +58,32 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "\n"
             "  Verdict         ✓ met: uptime.all >= 99.95%\n"
             "  Cost            652 USD a month, without licence\n"
-            "  Availability    99.986 %: 74 min of downtime a year (range 45 to 202)\n"
+            "  Availability    99.986 %: 74 min of downtime a year (range 45 min to 202 min)\n"
             "  Requests        99.984 % succeed at the first attempt\n"
             "  Latency (p99)   80 ms\n"
-            "  Quorum loss     0.88 a year, 46 min on average\n"
+            "  Quorum loss     0.88 per year, 46 min on average\n"
             "  Tolerates       1 failed broker\n"
             "  Throughput      292 instances/s, 174 after a zone fails; 100 needed\n"
             "  Without a zone  174 instances/s\n"
             "  Data loss       none in the model: no failure empties a disk\n"
-            "  SLA             availability reaches 99.95 % in 97 % of the months\n"
+            "  SLA             availability reaches 99.95 % in 97 % of months\n"
             "  Main causes     region outages 47 %, major operator errors 18 %\n"
             "\n"
             "  Failure  Once in  Requests that fail  Data lost\n"
             "  zone     4 years  ▲ 34 % for 65 s     none\n"
-            "  Each failure hits its worst place and lasts its mean time. The cluster\n"
-            "  recovers by itself within a minute (✓), recovers slowly, by hand or partly\n"
-            "  (▲), or stays down until the failure ends (✗).\n");
+            "  Each row assumes that the failure hits the worst place and lasts for its mean\n"
+            "  duration. The cluster recovers by itself within a minute (✓), recovers slowly,\n"
+            "  by hand or partly (▲), or stays down until the failure ends (✗).\n");
 }
 
 TEST(ShortAnswer, TheThroughputNamesWhatItAssumes) {
   Report report = three_zones();
   report.subject.clusters[0].has_fragile_storage = report.subject.clusters[0].is_task_assumed = true;
-  EXPECT_THAT(sentences(short_answer(report)),
-              testing::Contains("Throughput: 292 instances/s, 174 after a zone fails (if the storage fails with it, only until the disks are full); "
-                                "100 needed, assuming one task each"));
+  EXPECT_THAT(
+      sentences(short_answer(report)),
+      testing::Contains(
+          "Throughput: 292 instances/s, 174 after a zone fails (if the secondary storage fails too, this lasts only until the disks are full); "
+          "100 needed, assuming one task per instance"));
 }
 
 TEST(ShortAnswer, ProgramsGetEachLineAsLabelAndWords) {
@@ -110,12 +112,12 @@ TEST(ShortAnswer, ARareLossHasAnIntervalAndAFrequentOneARate) {
   };
   EXPECT_EQ(words(7.4e-7), "once in 1.4 million years, from all causes");
   EXPECT_EQ(words(0.023), "once in 43 years, from all causes");
-  EXPECT_EQ(words(1.96), "2 a year, from all causes");
+  EXPECT_EQ(words(1.96), "2 per year, from all causes");
 }
 
 TEST(ShortAnswer, AServiceLevelHasItsShareOfTheMonths) {
-  EXPECT_EQ(service_level_words(0.9995, 0.02), "99.95 % in 98 % of the months");
-  EXPECT_EQ(service_level_words(0.9995, 0.28), "99.95 % in 72 % of the months");
+  EXPECT_EQ(service_level_words(0.9995, 0.02), "99.95 % in 98 % of months");
+  EXPECT_EQ(service_level_words(0.9995, 0.28), "99.95 % in 72 % of months");
   EXPECT_EQ(service_level_words(0.9995, 0.99), "99.95 % in almost no month");
   EXPECT_EQ(service_level_words(0.9995, 0), "99.95 % in almost every month");
 }
@@ -138,7 +140,7 @@ TEST(ShortAnswer, BeginsWithALoadThatIsNotCarried) {
   Report report = three_zones();
   report.subject.clusters[0].demand_per_s = 500;
   ASSERT_EQ(short_answer(report).alarms.size(), 1u);
-  EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load: it carries 292/s when everything runs, and 500/s are needed"));
+  EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load: it sustains 292/s when healthy, but 500/s are needed"));
   EXPECT_THAT(json(report), HasSubstr("too small for its load"));
   EXPECT_THAT(markdown(report).substr(0, 400), HasSubstr("too small for its load"));
 
@@ -191,7 +193,7 @@ TEST(Words, FaultsAreCalledAsPeopleCallThem) {
   EXPECT_EQ(faults_called("region-outage"), "region outages");
   EXPECT_EQ(faults_called("operator-error"), "major operator errors");
   EXPECT_EQ(faults_called("operator-slip"), "minor operator errors");
-  EXPECT_EQ(faults_called("region-partition"), "network cuts between regions");
+  EXPECT_EQ(faults_called("region-partition"), "link failures between regions");
   EXPECT_EQ(faults_called("node-loss"), "node losses");
   EXPECT_EQ(faults_called("broker-crash"), "broker crashes");
   EXPECT_EQ(faults_called("node-patching"), "node patching");

@@ -105,7 +105,7 @@ TEST(Bill, ConvertsOnlyByARateThatWasGiven) {
   const Item item{.category = Category::compute, .what = "a machine", .quantity = whole(730), .unit = "h", .unit_price = {192'000, "USD"}, .source = source()};
   const auto refused = add(bill, item);
   ASSERT_FALSE(refused);
-  EXPECT_EQ(refused.error().front().what, "no rate of exchange from USD to EUR is given, for a machine");
+  EXPECT_EQ(refused.error().front().what, "no exchange rate from USD to EUR is given for a machine");
   EXPECT_TRUE(bill.items.empty());
   bill.exchanges = {{"USD", "EUR", {920'000}, {2026, 7, 1}, "a bank"}};
   ASSERT_TRUE(add(bill, item));
@@ -118,7 +118,7 @@ TEST(Bill, SaysWhatIsMoreThanCanBeCounted) {
   const auto refused =
       add(bill, {.what = "everything", .quantity = whole(10'000'000), .unit = "one", .unit_price = {10'000'000'000'000, "USD"}, .source = source()});
   ASSERT_FALSE(refused);
-  EXPECT_EQ(refused.error().front().what, "more than can be counted: everything");
+  EXPECT_EQ(refused.error().front().what, "this amount is too large to compute: everything");
   for (int i = 0; i < 2; ++i) put(bill, Category::licence, "half of it", 1, 5'000'000'000'000'000'000);
   EXPECT_FALSE(total(bill));
 }

@@ -36,7 +36,7 @@ document.getElementById('sections').append(
   ...[
     table_section('findings', 'Errors, missed expectations and alarms', finding_columns, data.findings),
     table_section('figures', 'The figures of each scenario', score_columns(false), data.scenarios, ...data.table_notes, ...data.notes),
-    table_section('losses', 'What each failure does', score_columns(true), answered, 'The share of the requests that fail, and for how long.'),
+    table_section('losses', 'What each failure does', score_columns(true), answered, 'Each cell shows the share of the requests that fail, and for how long.'),
     answered.length > 0 && wide_section('details', 'Details', el('h2', null, 'Each scorecard, with its ranges'), ...answered.map(scorecard_of)),
     table_section('skipped', 'Skipped files of other kinds', [{title: 'File', key: 'path'}], data.skipped.map(path => ({path}))),
   ].filter(Boolean),

@@ -13,7 +13,7 @@ const rows_of = key => found.causes?.[cluster.prefix ? `${key}.${cluster.name}` 
 const currency = () => (found.run.metrics['cost.month']?.unit ?? 'USD/month').split('/')[0];
 const faults = mode => found.words?.[mode] ?? mode.replaceAll('-', ' ');
 // "100/s needed, assuming one task in each process"
-const needed_words = unit => `${load_said(cluster.demand, unit)} needed${cluster.is_task_assumed ? ', assuming one task in each process' : ''}`;
+const needed_words = unit => `${load_said(cluster.demand, unit)} needed${cluster.is_task_assumed ? ', assuming one task per process' : ''}`;
 const commands = () => cluster.commands ?? 'commands';
 // A cluster with a size of commands counts its load in MB/s.
 const load_scale = () => cluster.command_bytes / 1e6 || 1;
@@ -70,7 +70,7 @@ function shown_lines(list) {
 }
 
 // A table inside an answer: its losses, or one row or one column for each design.
-function answer_table({headings, rows, notes}, label = 'Table of the answer', kind = '') {
+function answer_table({headings, rows, notes}, label = 'Table of the result', kind = '') {
   const columns = headings.map((heading, i) => ({...heading, right: heading.align === 'right', show: row => tight(row[i])}));
   return (
     rows.length > 0 &&

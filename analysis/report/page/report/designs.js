@@ -101,7 +101,7 @@ function designs_tables(scene) {
     losses.length > 0 &&
       el('div', {class: 'design-losses'}, losses_heading('h2'), losses.map((part, i) => table_of(part, `What each failure does to the designs, part ${i + 1}`))),
     shared.length > 0 &&
-      el('p', {class: 'notes shared'}, el('b', null, 'The same in all designs. '), tight(shared.map(one => `${one.title}: ${one.texts[0]}.`).join(' '))),
+      el('p', {class: 'notes shared'}, el('b', null, 'These figures are the same in all designs. '), tight(shared.map(one => `${one.title}: ${one.texts[0]}.`).join(' '))),
   ];
 }
 
@@ -117,19 +117,19 @@ function designs_notes() {
   const is_advice = kind === 'advice' && counts.with_downtime < counts.all,
     available = is_advice ? counts.with_downtime : counts.all;
   return [
-    `A design is on the shortlist if it is not ruled out, and no other one is as good in every figure of the scorecard and better in one${conditions.length > 0 ? ', under the same conditions' : ''}. Small differences count as ties.`,
+    `The shortlist contains the valid designs that are Pareto-optimal across all figures of the scorecard${conditions.length > 0 ? ', under the same conditions' : ''}. Small differences count as ties.`,
     all_scores.some(one => one.loss && one.unrecorded > 0) &&
       'The result does not record what each loss does to every design. So a design that is not on the shortlist may survive more, or lose less.',
     downtime_variable &&
       rows.some(row => downtime_variable.figure(row).rare !== null) &&
-      'The range is the downtime if failures are rarer or more frequent than assumed.',
+      'The range shows the downtime if failures are rarer or more frequent than assumed.',
     is_advice &&
-      `The search priced ${whole(counts.all)} designs. It solved the availability of ${whole(counts.with_downtime)}, because it needed no more to find and explain its answer. Only these can be plotted, and the shortlist is theirs.`,
+      `The search priced ${whole(counts.all)} designs. It computed the availability of only ${whole(counts.with_downtime)}, which was enough to find and explain its result. Only these designs can be plotted or shortlisted.`,
     kind === 'advice' &&
       rows.some(row => row.verdict === 'undecided') &&
-      'Undecided: the search did not show that the design meets every requirement. It may, for example, carry the load only while its leaders are balanced.',
+      'Undecided: the search did not show that the design meets every requirement. It may, for example, sustain the load only while its leaders are balanced.',
     rows.length < available &&
-      `A page holds ${whole(rows.length)} of the ${whole(available)} rows: ${sample}. A result that -o writes as .csv or .h5 has all rows.`,
+      `This page contains ${whole(rows.length)} of the ${whole(available)} rows: ${sample}. To get all rows, write a .csv or .h5 file with -o.`,
   ].filter(Boolean);
 }
 

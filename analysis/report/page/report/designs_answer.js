@@ -14,11 +14,11 @@ function conditions_headline() {
     best = designs.rows.find(row => row.best),
     words = listed(conditions.filter(axis => axis.name !== 'repeat').map(axis => axis.word));
   if (choices.length === 0) return [downtime_span(), `The sweep varies ${words}.`];
-  const rest = `Designs are compared at equal values of ${words}, which nobody chooses.`;
+  const rest = `Designs are compared at equal values of ${words}, which you cannot choose.`;
   if (best_designs === 0) return [designs.rows.some(row => row.verdict !== 'none') ? 'No design meets every expectation' : downtime_span(), rest];
   if (best_designs > 1) return ['The best design changes with the conditions', designs.gives_up ? `${capital(designs.gives_up)}. ${rest}` : rest];
   return [
-    unmet_conditions === 0 ? 'One design is the best under all conditions' : 'One design is the best wherever any meets the expectations',
+    unmet_conditions === 0 ? 'One design is the best under all conditions' : 'One design is the best under all conditions where the expectations can be met',
     best ? `Best design: ${name_of(best, choices)}${designs.gives_up && `; but ${designs.gives_up}`}. ${rest}` : rest,
   ];
 }

@@ -53,7 +53,7 @@ function causes_part(causes, shares) {
   const solved = causes.filter(row => is_number(row.but_for));
   return [
     title,
-    el('p', null, 'Minutes a year. Each outage counts for the fault that began it.'),
+    el('p', null, 'The figures are minutes per year. Each outage is attributed to the fault that started it.'),
     cause_bars(known, 7),
     other_basis(),
     solved.length === 0 && by_share,
@@ -92,7 +92,7 @@ function help_part(title) {
         : `, and ${money(-price, currency())} a month too`;
   return [
     el(title, null, `The best change saves ${rounded(best.minutes_per_year)}\u00a0min a year${cost}`),
-    el('p', null, changes.length === 1 ? capital(best.what) + '.' : 'Each change by itself, with everything else as it is.'),
+    el('p', null, changes.length === 1 ? capital(best.what) + '.' : 'Each change is evaluated on its own, with everything else unchanged.'),
     changes.length > 1 &&
       bars(
         changes.map(row => ({
@@ -125,8 +125,8 @@ function data_part(title) {
     el(
       'p',
       null,
-      `Recovery takes ${duration(remedy.back_s)}. ${capital(remedy.what)}${price}: then ${lost(remedy.then_loses_s)} is lost, and recovery takes ${duration(remedy.then_back_s)}.`,
+      `Recovery takes ${duration(remedy.back_s)}. ${capital(remedy.what)}${price}. Then ${lost(remedy.then_loses_s)} is lost, and recovery takes ${duration(remedy.then_back_s)}.`,
     ),
-    behind('What to write into the scenario against this loss', [{title: 'Write', key: 'write'}], [remedy]),
+    behind('What to write into the scenario to limit this loss', [{title: 'Write', key: 'write'}], [remedy]),
   ];
 }

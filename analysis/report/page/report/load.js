@@ -12,7 +12,7 @@ function load_section() {
     'load',
     'Load',
     el('h2', null, carried + (demand > 0 ? `; ${needed_words('/s')}` : '')),
-    el('p', null, `${load_unit(capital(commands()) + ' a second')} until the first resource is used up.`),
+    el('p', null, `${load_unit(capital(commands()) + ' per second')} that the cluster sustains before its first resource is saturated.`),
     bars(
       capacities.map(row => ({
         name: row.lost ? `One ${row.lost} lost` : 'Healthy',
@@ -26,7 +26,7 @@ function load_section() {
       'Table: throughput by state',
       [
         {title: 'State', key: 'state'},
-        {title: 'Throughput', unit: load_unit('a second'), right: true, show: row => load_number(row.capacity)},
+        {title: 'Throughput', unit: load_unit('per second'), right: true, show: row => load_number(row.capacity)},
         {title: 'Limit', key: 'binding'},
         {title: 'Median latency', right: true, show: row => duration(row.p50)},
         {title: 'p99', right: true, show: row => duration(row.p99)},
@@ -60,7 +60,7 @@ function latency_part() {
     behind(
       'Table: latency by load',
       [
-        {title: 'Load', unit: load_unit('a second'), right: true, show: row => load_number(row.load)},
+        {title: 'Load', unit: load_unit('per second'), right: true, show: row => load_number(row.load)},
         {title: 'Median latency', right: true, show: row => duration(row.p50)},
         {title: 'p90', right: true, show: row => duration(row.p90)},
         {title: 'p99', right: true, show: row => duration(row.p99)},
@@ -108,7 +108,7 @@ function latency_chart(width, curve, top) {
       width,
       height,
       pad,
-      {at: x, ticks: across, text: load_number, title: load_unit(`${commands()} a second`)},
+      {at: x, ticks: across, text: load_number, title: load_unit(`${commands()} per second`)},
       {at: y, ticks: up, text: tick => (tick ? duration(tick) : '0'), title: ''},
     ),
     ...mark(end, `limit ${load_said(limit)}`, 'limit', 0, width - end < 60 ? 'end' : 'middle'),
@@ -146,7 +146,7 @@ function incident_part() {
       null,
       `When ${what} under load, ${lost === 0 ? 'no command fails' : `${rounded((100 * lost) / total.offered)}\u00a0% of the ${incident.commands} fail`}`,
     ),
-    el('p', null, `One simulated incident of ${duration(incident.length)}. Another seed gives another one.`),
+    el('p', null, `This is one simulated incident of ${duration(incident.length)}. A different seed gives a different incident.`),
     drawn(`${capital(incident.commands)} over time; the table below has the numbers`, width => incident_chart(width, seconds, incident)),
     lines(answer.lines),
     behind(
@@ -188,7 +188,7 @@ function incident_chart(width, bins, {faults: all, length}) {
       height,
       pad,
       {at: time => x(time * unit), ticks: across, text: String, title: minutes ? 'minutes' : 'seconds'},
-      {at: y, ticks: up, text: whole, title: 'a second'},
+      {at: y, ticks: up, text: whole, title: 'per second'},
     ),
     ...bins.flatMap(bin => [bar(bin, 0, rate(bin, bin.done), 'done'), bar(bin, rate(bin, bin.done), rate(bin, bin.undone), 'undone')]),
     ...all.map(one => svg('line', {class: 'rule', x1: x(one.from), x2: x(Math.min(length, one.until)), y1: pad.top - 10, y2: pad.top - 10})),

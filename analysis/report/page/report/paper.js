@@ -47,7 +47,7 @@ function loss_row({label, cells}) {
 }
 
 function options_table({name, label, figures, losses}) {
-  const usual = losses.some(row => row.cells.some(cell => cell.note === usual_loss_note)) && el('small', null, ' No data are lost unless a cell says so.'),
+  const usual = losses.some(row => row.cells.some(cell => cell.note === usual_loss_note)) && el('small', null, ' No data is lost unless a cell says so.'),
     heading = el('th', {scope: 'rowgroup', colspan: paper.options.length + 1}, el('span', null, paper.losses_title), usual);
   const titles = paper.options.slice(0, figures[0]?.cells.length).map(title => el('th', {scope: 'col'}, paper_name(title)));
   return el(
@@ -70,7 +70,7 @@ function paper_bill() {
   return el(
     'div',
     {class: 'bill'},
-    el('h2', null, 'The bill of a month'),
+    el('h2', null, 'The monthly bill'),
     el(
       'table',
       null,

@@ -66,7 +66,7 @@ function places_section() {
     'places',
     'Places',
     el('h2', null, places_title()),
-    el('p', {class: 'screen'}, 'Choose a place to see what its loss means.'),
+    el('p', {class: 'screen'}, 'Select a place to see what happens if it fails.'),
     el(
       'div',
       {class: 'map' + (map.is_crowded ? ' many' : '')},
@@ -162,7 +162,7 @@ function explain_loss(states, lost) {
   const healthy = value_of('throughput.healthy'),
     needed = cluster.demand > 0 ? `; ${needed_words('')}` : '';
   if (lost.size === 0) {
-    const carried = is_number(healthy) && el('ul', null, el('li', null, `Throughput: ${load_said(healthy, ` ${commands()} a second`)}${needed}.`));
+    const carried = is_number(healthy) && el('ul', null, el('li', null, `Throughput: ${load_said(healthy, ` ${commands()} per second`)}${needed}.`));
     return [el('b', null, 'The cluster is healthy'), carried].filter(Boolean);
   }
   const stopped = states.filter(state => !state.quorum).length,
@@ -174,16 +174,16 @@ function explain_loss(states, lost) {
   const fails_over = failover?.carries > 0 && lost.size === 1 && kind === 'region' && stopped > 0,
     until = fails_over ? 'until operators fail over.' : 'until a quorum is back.';
   const facts = [
-    stopped > 0 && partitions(stopped, 'takes no writes ' + until, 'take no writes ' + until),
+    stopped > 0 && partitions(stopped, 'accepts no writes ' + until, 'accept no writes ' + until),
     fails_over && is_number(failover.back_s) && `The cluster is back after ${duration(failover.back_s)} on average.`,
-    fails_over && `Throughput after that: ${load_said(failover.carries, ` ${commands()} a second`)}${needed}.`,
+    fails_over && `Throughput after that: ${load_said(failover.carries, ` ${commands()} per second`)}${needed}.`,
     moved > 0 && partitions(moved, 'gets a new leader', 'get new leaders') + (is_number(wait) ? ` after about ${duration(wait)}. Requests can fail for longer: see the table above.` : '.'),
     short > 0 && partitions(short, 'has fewer replicas and stays available.', 'have fewer replicas and stay available.'),
   ];
   if (lost.size === 1) {
     const carries = carries_without[place],
       often = outages[kind];
-    if (stopped < states.length && is_number(carries) && stopped === 0) facts.push(`Throughput: ${load_said(carries, ` ${commands()} a second`)}${needed}.`);
+    if (stopped < states.length && is_number(carries) && stopped === 0) facts.push(`Throughput: ${load_said(carries, ` ${commands()} per second`)}${needed}.`);
     if (often.per_year > 0)
       facts.push(
         `Each ${{node: 'node', zone: zone_word(found.picture), region: region_word(found.picture)}[kind]} fails about ${how_often(often.per_year)}` +

@@ -53,7 +53,7 @@ function inputs_part() {
   const range = row => `${rounded(row.at_low)} to ${rounded(row.at_high)}`;
   return [
     el('h2', null, `Least certain input: ${often(first)} ${faults(first.mode)} ${first.of === 'rate' ? 'occur' : 'last'}`),
-    el('p', null, 'Downtime in minutes a year, if one input is at the low or the high end of what its sources say.'),
+    el('p', null, 'The chart shows the downtime in minutes per year when one input is at the low or high end of the range in its sources.'),
     bars(
       rows.slice(0, 7).map(row => ({
         name: capital(faults(row.mode)),
@@ -88,7 +88,7 @@ function methods_part() {
     const differs = checks.some(check => check.flagged),
       least = Math.min(...checks.flatMap(check => [check.quorum_p, check.gaps_p]).filter(is_number));
     return [
-      el(Title, null, differs ? 'Simulation and exact solution disagree: do not rely on this answer' : 'Simulation and exact solution agree'),
+      el(Title, null, differs ? 'Simulation and exact solution disagree: do not rely on this result' : 'Simulation and exact solution agree'),
       el(
         'p',
         null,
@@ -100,7 +100,7 @@ function methods_part() {
   const solved = found.years === 0,
     years = rounded(found.years);
   return [
-    el(Title, null, solved ? 'The answer is solved, not simulated' : `The answer comes from ${years} simulated years`),
+    el(Title, null, solved ? 'The result is computed analytically, not simulated' : `The result comes from ${years} simulated years`),
     el('p', null, (found.warnings ?? []).join(' ') + noise),
   ];
 }

@@ -49,7 +49,7 @@ function notation_of({quantity, unit}) {
   if (quantity === 'money') return with_unit(unit.split('/')[0] + ' a month', whole);
   if (quantity === 'minutes_per_year') return with_unit('min a year', rounded);
   if (quantity === 'per_year') return with_unit('a year', rounded);
-  if (quantity === 'rate') return {unit: 'a second', cell: rate, said: value => rate(value) + '/s'};
+  if (quantity === 'rate') return {unit: 'per second', cell: rate, said: value => rate(value) + '/s'};
   if (quantity === 'byte_rate') return with_unit('MB/s', bytes => rate(bytes / 1e6));
   if (quantity === 'duration') return alone(duration);
   if (quantity === 'uptime') return alone(availability);
@@ -118,7 +118,7 @@ const score_column = ({title, metric, loss, texts, at}) => ({
 
 const is_about_losses = score => score.loss || ['layout.tolerated_failures', 'throughput.zone_lost', 'data_loss.per_year'].includes(score.metric);
 
-const losses_heading = tag => [el(tag, null, 'What each failure does'), el('p', {class: 'hint'}, 'Each failure has the share of the requests that fail, and for how long.')];
+const losses_heading = tag => [el(tag, null, 'What each failure does'), el('p', {class: 'hint'}, 'Each cell shows the share of the requests that fail, and for how long.')];
 
 const metric_called = name => all_metrics.find(one => one.name === name);
 

@@ -69,7 +69,7 @@ function board_bar({value, systemic}, {target}, end) {
 
 /** @param {BoardColumn} column */
 function board_heading({metric, title, unit, target_words}) {
-  const units = unit.replace(/\/mo$/, ' a month').replace('/year', ' a year').replace('per s', 'a second'),
+  const units = unit.replace(/\/mo$/, ' a month').replace('/year', ' a year').replace('per s', 'per second'),
     scope = metric === 'quorum_loss.infrastructure' ? 'infrastructure' : '';
   return el(
     'th',
