@@ -47,7 +47,7 @@ function changed(name, copy, change) {
 
 // The page has the terminal's columns. The cheapest design has one zone, so the headline names another one too.
 async function check_scorecard(page, printed) {
-  await shows(page, 'header p', /^A zone outage stops it for [\d.]+ h\. The cheapest that survives a zone is .* for \d+ USD more\.$/);
+  await shows(page, 'header p', /^A zone outage stops it for [\d.]+ h\. The cheapest design that survives a zone outage is .* for \d+ USD more\.$/);
   const cells = await page.$$eval('#designs :is(.scores, .design-losses) table', tables =>
     tables.flatMap(table => [...table.querySelectorAll('th button')].map((title, i) => [title.textContent, table.querySelector('tr.chosen').cells[i].textContent])),
   );
@@ -176,7 +176,7 @@ async function advice() {
   await check_chart_fits(page);
   await shows(page, '.figure text', /^Off the chart: Budget 1,200 USD →$/, /At least 154\/s$/, /^Outside the chart: \d+ designs above 1,500 USD a month\.$/);
   await shows(page, '#answer-of-all .lines b', /^One zone\?$/);
-  await shows(page, '.notes p', /^The search priced [\d,]+ designs\. It solved the availability of \d+/);
+  await shows(page, '.notes p', /^The search priced [\d,]+ designs\. It computed the availability of only \d+/);
   const near = await points(page);
   await page.getByLabel('Whole range of costs').check();
   check((await points(page)) > near, 'the whole range has no more designs');

@@ -119,7 +119,7 @@ const terminal = name => readFileSync(`${folder}/${name}.txt`, 'utf8').replace(/
 async function check_answer(page) {
   await check_first_screen(page, '.controls');
   const [failed, stopped, recovery] = await texts(page, '.figures b');
-  for (const words of [`Errors ${failed} time out`, `stops for ${stopped},`, `normal again after ${recovery}`])
+  for (const words of [`Errors ${failed} timeout`, `stops for ${stopped},`, `back to normal after ${recovery}`])
     check(terminal('answer').includes(words), `the terminal does not say "${words}"`);
   check(terminal('answer').includes((await texts(page, '.failed small'))[0].replace(' completed', '')), 'the completed share differs');
   is(page, await texts(page, 'h1, #clock'), ['Zone a is lost for 2 min', '1:00.0'], 'the title and the clock');
@@ -133,7 +133,7 @@ async function check_five(page) {
   await go(page, 60);
   await shows(page, '.why', /loses its leader/);
   await go(page, 68);
-  await shows(page, '.what', /silent server/);
+  await shows(page, '.what', /unresponsive server/);
   await go(page, 112);
   is(page, await texts(page, '.meters .counts, .what'), ['3 of 5 up, 3 needed', 'The cluster accepts writes.'], 'during the fault');
   await shows(page, '.why', /no more may fail/);

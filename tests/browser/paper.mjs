@@ -33,9 +33,9 @@ async function advice() {
   const page = await open(browser, `${folder}/advice.html`);
   await check_pages(page, 8);
   await shows(page, '#paper h1', /^Recommended: 3 zones$/);
-  await shows(page, '#paper .lead', /^Take 3 brokers in 3 zones of us-east-1/);
+  await shows(page, '#paper .lead', /^Run 3 brokers in 3 zones of us-east-1/);
   await shows(page, '#paper .alarms li', /The whole installation has \d+ machines and costs [\d,]+ USD a month, or [\d,]+ USD a year\./);
-  await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks, 154\/s with the margin; one task in each process is assumed$/, /^1,200 USD a month$/, /people on call/);
+  await shows(page, '#paper dd', /^100 instances\/s; 125\/s at peaks, 154\/s with the safety margin; one task in each process is assumed$/, /^1,200 USD a month$/, /24x7 on-call staff/);
   await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in Virginia \(us-east-1\) on AWS$/);
   await row_says(page, 'Verdict', /^✓ met, but some clients need 2\.6 minRecommended/);
   await row_says(page, 'Cost a month, only the brokers', /^\d+ USD[\d,]+ USD a year$/);
@@ -57,7 +57,7 @@ async function both() {
   await row_says(page, 'Verdict', /^✓ metRecommended/, /^✗ not metIt misses an availability of at least 99\.985 % by .* a year\.$/);
   is(page, await texts(page, '#paper .board .label'), ['one-zone', 'three-zones'], 'the rows of the board');
   await row_says(page, 'Zone destroyed', /^\d+ % fail for [\d.]+ s; jobs wait [\d.]+ min$/, /all data lost$/);
-  await shows(page, '.whole .group', /No data are lost unless a cell says so\.$/);
+  await shows(page, '.whole .group', /No data is lost unless a cell says so\.$/);
   await row_says(page, 'Region destroyed', /\(restore\)up to 6 h of data lost$/, /all data lost$/);
   is(page, await page.locator('.choose option:checked').textContent(), 'three-zones', 'the design in the details');
 }

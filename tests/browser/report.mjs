@@ -92,7 +92,7 @@ async function check_components(page) {
   await shows(page, '#places .zone .parts li', /Connectors$/, /Optimize$/);
   await shows(page, '#places .other-parts li', /^Operate$/, /^Tasklist$/, /^(Elasticsearch|OpenSearch)$/);
   await shows(page, '#places h3 + div tr', /^User tasks99\.\d+ %\d+ min$/, /^Login99/);
-  await shows(page, '#load h2, .meaning li', /^Throughput: .* needed, assuming one task in each process\.$/, /\/s needed, assuming one task in each process$/);
+  await shows(page, '#load h2, .meaning li', /^Throughput: .* needed, assuming one task per process\.$/, /\/s needed, assuming one task per process$/);
 }
 
 // The page's data are those of the result file, and the numbers that can be read are those of the data.

@@ -142,7 +142,7 @@ async function three_sites(page, user) {
   await shows(page, '#design .verdict', /^✓ It meets every requirement.*\. But fewer than 99.95\s% of the requests succeed\.$/);
   await shows(page, '.tiles .poor .value', /^99\.9[0-4]/);
   await proposed(page);
-  await shows(page, '.causes .hint', /network cuts between sites/);
+  await shows(page, '.causes .hint', /link failures between sites/);
   check(!/zone|region|hall/.test((await texts(page, '.failures td, .failures th')).join(' ')), 'a hall has a row next to its site');
 }
 

@@ -149,7 +149,7 @@ TEST_F(Forged, ALogWithAGap) {
 TEST_F(Forged, TermsThatFallWithinALog) {
   group[1].log = log_of({1, 1, 5, 3});
   look();
-  expect("terms of its log fall");
+  expect("terms of its log decrease");
 }
 
 TEST_F(Forged, ALeaderWithoutACommittedEntry) {
@@ -222,7 +222,7 @@ TEST_F(Forged, EntriesTakenForDurableThatAnotherWriteHasReplacedOnTheDisk) {
   look();
   checker.wrote(1, 3, 1);
   look();
-  expect("takes entry 3 of term 2 for durable");
+  expect("treats entry 3 of term 2 as durable");
 }
 
 TEST_F(Forged, EntriesTakenForDurableBeforeTheyAreWritten) {
@@ -232,7 +232,7 @@ TEST_F(Forged, EntriesTakenForDurableBeforeTheyAreWritten) {
   ASSERT_TRUE(checker.violations().empty()) << checker.violations()[0].text();
   group[1].durable = 3;
   look();
-  expect("takes entry 3 of term 2 for durable");
+  expect("treats entry 3 of term 2 as durable");
 }
 
 TEST_F(Forged, AnEntryCommittedBeforeItIsOnAMajoritysDisks) {
@@ -259,7 +259,7 @@ TEST_F(Forged, AVoteForgottenOverARestart) {
   group[2].vote = raft::nobody;
   group[2].commit = 0;
   look();
-  expect("another vote than the one on its disk");
+  expect("a different vote than the one on its disk");
 }
 
 TEST_F(Forged, ATermForgottenOverARestart) {
@@ -269,7 +269,7 @@ TEST_F(Forged, ATermForgottenOverARestart) {
   group[2].term = 0;
   group[2].commit = 0;
   look();
-  expect("another term than the one on its disk");
+  expect("a different term than the one on its disk");
 }
 
 TEST_F(Forged, ALogThatRemembersMoreThanItsDisk) {
@@ -280,7 +280,7 @@ TEST_F(Forged, ALogThatRemembersMoreThanItsDisk) {
   group[2].alive = true;
   group[2].commit = 0;
   look();
-  expect("another log than the one on its disk");
+  expect("a different log than the one on its disk");
 }
 
 TEST_F(Forged, ADiskThatChangesWhileItsBrokerIsDown) {
@@ -296,7 +296,7 @@ TEST_F(Forged, ALeaderThatRestartsAsOne) {
   look();
   group[0].alive = true;
   look();
-  expect("restarted as something else than a follower");
+  expect("restarted in a role other than follower");
 }
 
 TEST_F(Forged, AVoteThatChangesWithinATerm) {
@@ -308,13 +308,13 @@ TEST_F(Forged, AVoteThatChangesWithinATerm) {
 TEST_F(Forged, ATermThatFalls) {
   group[2].term = 0;
   look();
-  expect("its term fell");
+  expect("its term decreased");
 }
 
 TEST_F(Forged, ACommitIndexThatFalls) {
   group[2].commit = 1;
   look();
-  expect("its commit index fell");
+  expect("its commit index decreased");
 }
 
 TEST_F(Forged, ACommitBeyondTheLog) {
@@ -355,7 +355,7 @@ TEST_F(Forged, ALeaderWhoseVotesWereNeverOnDisk) {
   look();
   group[1].role = Role::leader;
   look();
-  expect("too few votes on disks");
+  expect("too few persisted votes");
 }
 
 }  // namespace checker_test

@@ -55,7 +55,7 @@ class TableReader {
 
   std::int64_t money(const CsvRecord& record, const std::string& cell) {
     const auto micros = cost::read_millionths(cell);
-    if (!micros || *micros < 0) error(record, "'" + cell.substr(0, 80) + "' is no price");
+    if (!micros || *micros < 0) error(record, "'" + cell.substr(0, 80) + "' is not a price");
     return micros.value_or(0);
   }
 
@@ -64,7 +64,7 @@ class TableReader {
  private:
   double number_in(const CsvRecord& record, const std::string& cell) {
     const auto value = parse_double(cell);
-    if (!value) error(record, "'" + cell.substr(0, 80) + "' is no number");
+    if (!value) error(record, "'" + cell.substr(0, 80) + "' is not a number");
     return value.value_or(0);
   }
 
@@ -172,7 +172,7 @@ class PriceTable {
       else if (what == "transfer")
         transfer(record, name, unit_of(record, of));
       else
-        table_.error(record, "'" + what.substr(0, 80) + "' is none of machine, disk, service and transfer");
+        table_.error(record, "'" + what.substr(0, 80) + "' must be machine, disk, service or transfer");
     }
   }
 
@@ -203,7 +203,7 @@ class PriceTable {
   cost::Unit unit_of(const CsvRecord& record, const std::string& word) {
     if (word == "hour") return cost::Unit::hour;
     if (word == "GiB") return cost::Unit::gib;
-    if (word != "GB") table_.error(record, "'" + word.substr(0, 80) + "' is none of hour, GB and GiB");
+    if (word != "GB") table_.error(record, "'" + word.substr(0, 80) + "' must be hour, GB or GiB");
     return cost::Unit::gb;
   }
 
@@ -247,7 +247,7 @@ class PriceTable {
         row.tiers.push_back({count, micros, source_});
         row.source = source_;
       } else {
-        table_.error(record, "'" + part.substr(0, 80) + "' is no part of a disk's price");
+        table_.error(record, "'" + part.substr(0, 80) + "' is not a known part of a disk's price");
       }
     });
   }
@@ -273,7 +273,7 @@ class PriceTable {
       row.scope = scope;
       is_known = true;
     }
-    if (!is_known) return table_.error(record, "'" + name.substr(0, 80) + "' is no traffic");
+    if (!is_known) return table_.error(record, "'" + name.substr(0, 80) + "' is not a known kind of traffic");
     each(record, [&](const std::string& region, std::int64_t micros) {
       row.from = region;
       row.per_gb_out = micros;
@@ -296,7 +296,7 @@ std::vector<SourceLine> sources_of(TableReader table) {
   if (!table.find({"cloud", "key", "confidence", "date", "title"})) return sources;
   for (const CsvRecord& record : table.records()) {
     const auto date = cost::read_date(table.text(record, 3));
-    if (!date) table.error(record, "'" + table.text(record, 3).substr(0, 80) + "' is no date such as 2026-07-20");
+    if (!date) table.error(record, "'" + table.text(record, 3).substr(0, 80) + "' is not a date such as 2026-07-20");
     const std::string& letter = table.text(record, 2);
     const auto confidence = letter == "A" ? cost::Confidence::a : letter == "B" ? cost::Confidence::b : cost::Confidence::c;
     sources.push_back({table.text(record, 0), {table.text(record, 1), table.text(record, 4), date.value_or(cost::Date{}), confidence}});
@@ -308,7 +308,7 @@ void add_rates(TableReader table, std::vector<cost::Exchange>& rates) {
   if (!table.find({"currency", "per_euro", "date", "source"})) return;
   for (const CsvRecord& record : table.records()) {
     const auto date = cost::read_date(table.text(record, 2));
-    if (!date) table.error(record, "'" + table.text(record, 2).substr(0, 80) + "' is no date such as 2026-07-20");
+    if (!date) table.error(record, "'" + table.text(record, 2).substr(0, 80) + "' is not a date such as 2026-07-20");
     rates.push_back({"EUR", table.text(record, 0), {table.money(record, table.text(record, 1))}, date.value_or(cost::Date{}), table.text(record, 3)});
   }
 }

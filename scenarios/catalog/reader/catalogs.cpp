@@ -29,9 +29,9 @@ const char* Table<CatalogMetadata>::name() { return "catalogMetadata"; }
 
 Fields<CatalogMetadata> Table<CatalogMetadata>::fields() {
   static constexpr Field<CatalogMetadata> all[]{
-      required<Name, &CatalogMetadata::name>("name", "What scenarios call it."),
-      optional_field<Text, &CatalogMetadata::description>("description", "What it is."),
-      optional_field<List<Sited<Name>>, &CatalogMetadata::aliases>("aliases", "Other names of it."),
+      required<Name, &CatalogMetadata::name>("name", "The name by which scenarios refer to it."),
+      optional_field<Text, &CatalogMetadata::description>("description", "A short description."),
+      optional_field<List<Sited<Name>>, &CatalogMetadata::aliases>("aliases", "Alternative names."),
   };
   return all;
 }
@@ -59,7 +59,8 @@ void add_faults(const Node& root, Catalogs& catalogs, Context& context) {
   FaultCatalog catalog{.name = *document.metadata.name, .modes = {}};
   for (const auto& written : document.faults) {
     if (!check_new_mode(written, written.name.place, context)) continue;
-    if (!written.source.given) context.error(written.name.place, "'" + *written.name + "' names no source; write assumption if nobody measured it");
+    if (!written.source.given)
+      context.error(written.name.place, "'" + *written.name + "' has no source. Write 'source: assumption' if nobody has measured it");
     failure::Mode mode = new_mode(*written.name);
     if (!apply(written, mode, context)) continue;
     if (!written.evidence.given) mode.evidence = failure::Evidence::assumed;
@@ -98,7 +99,7 @@ void add_file(Result<Node> root, const SourceFile& file, const ProfileBases& bas
   if (name == "Client") return add_client_library(*root, catalogs, context);
   if (name == "Changes") return;  // Only the gate reads it, when it needs it.
   const std::vector<std::string> known{"Profile", "Distances", "Disks", "Machines", "Faults", "Prices", "Services", "Chart", "Client"};
-  context.error(kind == nullptr ? root->place : kind->place, "'" + name.substr(0, 60) + "' is no kind of catalogue" + did_you_mean(name, known, context));
+  context.error(kind == nullptr ? root->place : kind->place, "'" + name.substr(0, 60) + "' is not a known kind of catalogue" + did_you_mean(name, known, context));
 }
 
 // Reports entries with the same name. The order of the files would decide which one is used.

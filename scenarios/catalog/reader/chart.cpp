@@ -38,8 +38,8 @@ struct Table<ChartValueDocument> {
   static const char* name() { return "chartValue"; }
   static Fields<ChartValueDocument> fields() {
     static constexpr Field<ChartValueDocument> all[]{
-        required<Anything, &ChartValueDocument::value>("default", "What holds where no file of values says otherwise."),
-        required<Text, &ChartValueDocument::source>("source", "Where it stands."),
+        required<Anything, &ChartValueDocument::value>("default", "The value that applies if no values file sets it."),
+        required<Text, &ChartValueDocument::source>("source", "Where the chart defines it."),
     };
     return all;
   }
@@ -54,7 +54,7 @@ struct Table<ChartDocument> {
         required<Name, &ChartDocument::kind>("kind", "Chart."),
         required<Object<CatalogMetadata>, &ChartDocument::metadata>("metadata", "Name and description."),
         required<Name, &ChartDocument::brokers>("brokers", "The section of the values that holds the brokers."),
-        required<Named<Object<ChartValueDocument>>, &ChartDocument::values>("values", "Defaults by their keys, levels parted by dots."),
+        required<Named<Object<ChartValueDocument>>, &ChartDocument::values>("values", "The defaults by key, with dots between the levels."),
         required<Anything, &ChartDocument::keys>(
             "keys", "The keys that the chart reads below each section, with spaces between them. 'top' is the top level."),
     };

@@ -66,8 +66,8 @@ struct Table<LibraryOptionDocument> {
         required<LibraryTime, &D::usual>("default", "Its value if nobody sets it."),
         optional_field<TimeOrNever, &D::if_zero>("ifZero", "What a value of 0 means."),
         optional_field<LibraryTime, &D::least>("min", "The library raises smaller values to this one."),
-        optional_field<LibraryTime, &D::most>("max", "It lowers larger values to this one."),
-        optional_field<LibraryTime, &D::server_least>("serverMin", "A server refuses less by default."),
+        optional_field<LibraryTime, &D::most>("max", "The library lowers larger values to this one."),
+        optional_field<LibraryTime, &D::server_least>("serverMin", "By default, a server rejects values below this one."),
         required<Text, &D::source>("source", "Where these values are from."),
     };
     return all;
@@ -111,8 +111,8 @@ struct Table<LibraryRedialDocument> {
         required<Object<LibraryTimerDocument>, &D::pause>("pause", "The pause after the first round of attempts."),
         optional_field<Real<1010, 100'000>, &D::growth>("growth", "The factor by which each further pause grows."),
         optional_field<LibraryTime, &D::longest_pause>("longestPause", "The limit of that growth."),
-        optional_field<LibraryTime, &D::timeout>("timeout", "The length of an attempt at a silent server."),
-        optional_field<Integer<0, 1'000'000>, &D::rounds>("rounds", "After so many rounds, it gives up for good."),
+        optional_field<LibraryTime, &D::timeout>("timeout", "How long an attempt to connect to an unresponsive server lasts."),
+        optional_field<Integer<0, 1'000'000>, &D::rounds>("rounds", "The number of rounds after which the client gives up permanently."),
         optional_field<Text, &D::rounds_option>("roundsOption", "The library's name for that number."),
         required<Text, &D::source>("source", "Where these values are from."),
     };
@@ -130,25 +130,26 @@ struct Table<LibraryDocument> {
         required<Constant<CatalogVersion>, &D::api_version>("apiVersion", "The version of this format."),
         required<Name, &D::kind>("kind", "Client."),
         required<Object<CatalogMetadata>, &D::metadata>("metadata", "Name and description."),
-        required<Text, &D::title>("title", "What answers call it."),
+        required<Text, &D::title>("title", "The library's name in the output."),
         optional_field<List<Text>, &D::products>("products", "The products that it can talk to."),
         optional_field<Named<Object<LibraryOptionDocument>>, &D::options>("options", "Its timers by name."),
-        required<Timer, &D::notices>("notices", "When it gives up a silent server at the latest."),
-        optional_field<Timer, &D::earlier>("earlier", "How much earlier that can be."),
-        optional_field<Timer, &D::workers_notice>("workersNotice", "When job workers give it up at the earliest."),
+        required<Timer, &D::notices>("notices", "The longest time until the client abandons an unresponsive server."),
+        optional_field<Timer, &D::earlier>("earlier", "How much earlier the client may abandon the server."),
+        optional_field<Timer, &D::workers_notice>("workersNotice", "The shortest time until job workers abandon an unresponsive server."),
         optional_field<Timer, &D::unacknowledged>("unacknowledged", "Its TCP_USER_TIMEOUT, if it sends pings."),
         optional_field<Timer, &D::reconnect>("reconnect", "Its pause before a new connection."),
-        optional_field<Timer, &D::dial_dead>("dialDead", "What connecting to a dead server costs."),
-        optional_field<Timer, &D::dial_frozen>("dialFrozen", "What connecting to a frozen server costs."),
-        optional_field<Object<LibraryRedialDocument>, &D::redial>("redial", "How it dials while no server answers."),
+        optional_field<Timer, &D::dial_dead>("dialDead", "The time lost by connecting to a dead server."),
+        optional_field<Timer, &D::dial_frozen>("dialFrozen", "The time lost by connecting to a frozen server."),
+        optional_field<Object<LibraryRedialDocument>, &D::redial>("redial", "How the client retries while no server responds."),
         optional_field<Timer, &D::timeout>("timeout", "The deadline of a request."),
-        optional_field<Sourced<Flag>, &D::has_pool>("pool", "Whether each open request has a connection."),
-        optional_field<Sourced<Flag>, &D::has_one_address>("oneAddress", "Whether it takes only one address."),
+        optional_field<Sourced<Flag>, &D::has_pool>("pool", "Whether each request in flight uses its own connection."),
+        optional_field<Sourced<Flag>, &D::has_one_address>("oneAddress", "Whether the client accepts only one server address."),
         optional_field<Sourced<Flag>, &D::has_round_robin>("roundRobin", "Whether its requests go to all servers in turn."),
-        optional_field<Sourced<Flag>, &D::avoids_lost_server>("avoidsLostServer", "Whether it tries that one last."),
-        optional_field<Sourced<Flag>, &D::retries>("retries", "Whether it repeats requests until their deadline."),
-        optional_field<Sourced<Integer<1, 100>>, &D::worker_connections>("workerConnections", "Those of a job worker."),
-        optional_field<List<Object<LibraryRemedyDocument>>, &D::remedies>("remedies", "The mildest first."),
+        optional_field<Sourced<Flag>, &D::avoids_lost_server>("avoidsLostServer", "Whether the client tries the failed server last."),
+        optional_field<Sourced<Flag>, &D::retries>("retries", "Whether the client retries requests until their deadline."),
+        optional_field<Sourced<Integer<1, 100>>, &D::worker_connections>("workerConnections", "The number of connections of a job worker."),
+        optional_field<List<Object<LibraryRemedyDocument>>, &D::remedies>("remedies",
+                                                                          "The settings to recommend, starting with the smallest change."),
     };
     return all;
   }
@@ -158,7 +159,7 @@ const ClientLibrary::Option* checked_option(const ClientLibrary& library, const 
   if (const ClientLibrary::Option* option = library.option(*name)) return option;
   std::string known;
   for (const ClientLibrary::Option& option : library.options) known += (known.empty() ? "" : ", ") + option.name;
-  context.error(name.place, library.name + " has no option '" + *name + "' that nines models; it has " +
+  context.error(name.place, library.name + " has no option '" + *name + "' that nines models. It has " +
                                 (known.empty() ? "none, so set another client.library" : known));
   return nullptr;
 }

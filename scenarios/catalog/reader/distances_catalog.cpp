@@ -47,8 +47,10 @@ struct Table<CitedTrip> {
   static const char* name() { return "citedTrip"; }
   static Fields<CitedTrip> fields() {
     static constexpr Field<CitedTrip> all[]{
-        required<AnyTime, &CitedTrip::p50>("p50", "The median round trip."), required<AnyTime, &CitedTrip::p99>("p99", "The 99th percentile."),
-        optional_field<AnyTime, &CitedTrip::max>("max", "The longest."),     optional_field<Fraction, &CitedTrip::loss>("loss", "Of each packet."),
+        required<AnyTime, &CitedTrip::p50>("p50", "The median round trip."),
+        required<AnyTime, &CitedTrip::p99>("p99", "The 99th percentile."),
+        optional_field<AnyTime, &CitedTrip::max>("max", "The longest."),
+        optional_field<Fraction, &CitedTrip::loss>("loss", "The probability that a packet is lost."),
         required<Text, &CitedTrip::source>("source", "Who measured it."),
     };
     return all;
@@ -75,7 +77,7 @@ struct Table<CitedRule> {
   static Fields<CitedRule> fields() {
     static constexpr Field<CitedRule> all[]{
         required<AnyTime, &CitedRule::base>("base", "The median round trip at a distance of 0."),
-        required<AnyTime, &CitedRule::per_100_km>("per100km", "What each 100 km of the great circle add."),
+        required<AnyTime, &CitedRule::per_100_km>("per100km", "The time added per 100 km of great-circle distance."),
         required<Text, &CitedRule::source>("source", "What it was fitted to, and its error."),
     };
     return all;
@@ -128,10 +130,10 @@ void add_distances(const Node& root, Catalogs& catalogs, Context& context) {
   for (const auto& pair : document.pairs) {
     const auto& ends = *pair.between;
     if (ends.size() != 2 || *ends[0] == *ends[1]) {
-      context.error(pair.between.place, "a distance lies between two different regions");
+      context.error(pair.between.place, "a distance must be between two different regions");
       continue;
     }
-    if (!seen.insert(std::minmax(*ends[0], *ends[1])).second) context.error(pair.between.place, "this pair is there twice");
+    if (!seen.insert(std::minmax(*ends[0], *ends[1])).second) context.error(pair.between.place, "this pair of regions is listed twice");
     const CitedTrip cited{.p50 = pair.p50, .p99 = pair.p99, .max = {}, .loss = {}, .source = pair.source};
     distances.pairs.push_back({*ends[0], *ends[1], to_trip(cited, context), *pair.source});
   }

@@ -13,12 +13,12 @@ Fields<Requests> aimd_fields() {
   static constexpr Field<Requests> all[]{
       field<PositiveTime, &Requests::target>(
           "target", "200ms", "Zeebe 8.9 AIMDCfg.java, requestTimeout",
-          "The limit rises by one while a user command is committed and processed within this time, and falls otherwise."),
+          "The target latency. The limit rises by one if a user command is committed and processed within this time. Otherwise it falls."),
       field<Count, &Requests::initial>("initial", "100", "Zeebe 8.9 AIMDCfg.java, initialLimit", "The limit at the start."),
       field<Count, &Requests::least>("least", "1", "Zeebe 8.9 AIMDCfg.java, minLimit", "The lowest limit."),
       field<Count, &Requests::most>("most", "1000", "Zeebe 8.9 AIMDCfg.java, maxLimit", "The highest limit."),
       field<Real<1, 999>, &Requests::backoff>("backoff", "0.9", "Zeebe 8.9 AIMDCfg.java, backoffRatio",
-                                              "The factor by which a late answer lowers the limit."),
+                                              "The factor by which a late response lowers the limit."),
   };
   return all;
 }
@@ -44,10 +44,10 @@ Fields<Writes> throttling_fields() {
   constexpr const char* source = "camunda-docs configure-flow-control.md";
   static constexpr Field<Writes> all[]{
       field<Count, &Writes::acceptable_backlog>("acceptableBacklog", "100000", source,
-                                                "The number of records that may wait for the exporter. With more, writes are limited."),
+                                                "The number of records that may wait for the exporter. Above this backlog, writes are throttled."),
       field<Rate, &Writes::least_per_s>("minimum", "100/s", source, "The lowest limit."),
-      field<Time<100'000'000, 604'800'000'000'000>, &Writes::resolution>("resolution", "15s", source,
-                                                                         "How often the limit is set from the export rate of the last five minutes."),
+      field<Time<100'000'000, 604'800'000'000'000>, &Writes::resolution>(
+          "resolution", "15s", source, "How often the limit is recalculated from the export rate of the last five minutes."),
   };
   return all;
 }
@@ -67,7 +67,8 @@ struct WriteFields {
 };
 Fields<WriteFields> write_fields() {
   static constexpr Field<WriteFields> all[]{
-      optional_field<Rate, &WriteFields::per_s>("limit", "The records that each partition may write. A process instance with one task counts 49."),
+      optional_field<Rate, &WriteFields::per_s>(
+          "limit", "The maximum rate at which each partition writes records. A process instance with one task writes 49 records."),
       optional_field<Throttling, &WriteFields::throttling>("throttling", "Limits writes when the exporter falls behind."),
   };
   return all;
@@ -139,7 +140,7 @@ bool WriteLimitText::read(const Node& node, Value& out, Context& context) {
   out.per_s = fields.per_s;
   if (!out.throttling && !(out.per_s > 0)) return context.error(node.place, std::string("expected ") + writes_expected);
   if (out.throttling && out.per_s > 0 && out.least_per_s > out.per_s)
-    return context.error(node.place, "the minimum of the throttling lies above the limit");
+    return context.error(node.place, "'throttling.minimum' must not be above 'limit'");
   return true;
 }
 
@@ -148,17 +149,19 @@ std::string WriteLimitText::schema(Definitions& definitions) { return any_of({en
 Fields<FlowDocument> Table<FlowDocument>::fields() {
   static constexpr Field<FlowDocument> all[]{
       optional_field<RequestLimitText, &FlowDocument::requests>("requests",
-                                                                "The limit of requests that a partition processes at the same time. 'aimd' and "
-                                                                "'vegas' adapt it to the response time. Default: the profile's."),
-      optional_field<WriteLimitText, &FlowDocument::writes>("writes", "The limit of records that a partition writes. Default: the profile's."),
+                                                                "The maximum number of requests that a partition processes concurrently. 'aimd' and "
+                                                                "'vegas' adapt it to the response time. Default: from the profile."),
+      optional_field<WriteLimitText, &FlowDocument::writes>("writes",
+                                                            "The maximum rate at which a partition writes records. Default: from the profile."),
   };
   return all;
 }
 
 Fields<CitedFlow> Table<CitedFlow>::fields() {
   static constexpr Field<CitedFlow> all[]{
-      required<Sourced<RequestLimitText>, &CitedFlow::requests>("requests", "The limit of requests that a partition processes at the same time."),
-      required<Sourced<WriteLimitText>, &CitedFlow::writes>("writes", "The limit of records that a partition writes."),
+      required<Sourced<RequestLimitText>, &CitedFlow::requests>("requests",
+                                                                "The maximum number of requests that a partition processes concurrently."),
+      required<Sourced<WriteLimitText>, &CitedFlow::writes>("writes", "The maximum rate at which a partition writes records."),
   };
   return all;
 }

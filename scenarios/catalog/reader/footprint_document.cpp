@@ -12,11 +12,12 @@ constexpr auto footprint_fields() {
   return std::array{
       optional_field<Wrap<Bytes>, &D::free_for_commands>("freeForCommands", "A broker rejects commands while less than this is free on its disk."),
       optional_field<Wrap<Bytes>, &D::free_for_replication>("freeForReplication", "A follower accepts no entries while less than this is free."),
-      optional_field<Wrap<AnyTime>, &D::retention>("retention",
-                                                   "How long the disks keep the log, whatever snapshots there are. 0: until the next snapshot."),
-      optional_field<Wrap<Bytes>, &D::quota>("quota", "The largest state of one partition with which the product accepts writes. 0: no limit."),
+      optional_field<Wrap<AnyTime>, &D::retention>(
+          "retention", "How long the disks keep the log, regardless of snapshots. With 0, the log is kept until the next snapshot."),
+      optional_field<Wrap<Bytes>, &D::quota>("quota",
+                                             "The maximum state size of one partition. Above it, the product rejects writes. 0 means no limit."),
       optional_field<Wrap<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker reserves for each replica that it holds."),
-      optional_field<Wrap<Bytes>, &D::largest_write>("maxWrite", "The largest load.size or load.payload that the product accepts. 0: no limit."),
+      optional_field<Wrap<Bytes>, &D::largest_write>("maxWrite", "The largest load.size or load.payload that the product accepts. 0 means no limit."),
   };
 }
 

@@ -52,8 +52,8 @@ struct Table<DiskSizeDocument> {
   static Fields<DiskSizeDocument> fields() {
     static constexpr Field<DiskSizeDocument> all[]{
         required<Bytes, &DiskSizeDocument::up_to>("upTo", "The largest disk with these limits."),
-        optional_field<Rate, &DiskSizeDocument::iops>("iops", "Replaces that of the type."),
-        optional_field<Bandwidth, &DiskSizeDocument::throughput>("throughput", "Replaces that of the type."),
+        optional_field<Rate, &DiskSizeDocument::iops>("iops", "Overrides the value of the disk type."),
+        optional_field<Bandwidth, &DiskSizeDocument::throughput>("throughput", "Overrides the value of the disk type."),
     };
     return all;
   }
@@ -64,15 +64,15 @@ struct Table<DiskTypeDocument> {
   static const char* name() { return "diskType"; }
   static Fields<DiskTypeDocument> fields() {
     static constexpr Field<DiskTypeDocument> all[]{
-        required<LawText, &DiskTypeDocument::fsync>("fsync", "How long an fsync takes; with a max."),
-        optional_field<Rate, &DiskTypeDocument::iops>("iops", "How many writes it takes; no limit when it is not given."),
-        optional_field<Bandwidth, &DiskTypeDocument::throughput>("throughput", "Writing; no limit when it is not given."),
+        required<LawText, &DiskTypeDocument::fsync>("fsync", "How long an fsync takes. A distribution needs a 'max'."),
+        optional_field<Rate, &DiskTypeDocument::iops>("iops", "The maximum rate of writes. Default: no limit."),
+        optional_field<Bandwidth, &DiskTypeDocument::throughput>("throughput", "The maximum write throughput. Default: no limit."),
         optional_field<Rate, &DiskTypeDocument::iops_per_gib>("iopsPerGiB", "What each GiB of the disk adds to iops."),
         optional_field<Bandwidth, &DiskTypeDocument::throughput_per_gib>("throughputPerGiB", "What each GiB of the disk adds to throughput."),
-        optional_field<Rate, &DiskTypeDocument::most_iops>("maxIops", "The most at any size."),
-        optional_field<Bandwidth, &DiskTypeDocument::most_throughput>("maxThroughput", "The most at any size."),
+        optional_field<Rate, &DiskTypeDocument::most_iops>("maxIops", "The upper limit, regardless of size."),
+        optional_field<Bandwidth, &DiskTypeDocument::most_throughput>("maxThroughput", "The upper limit, regardless of size."),
         optional_field<List<Object<DiskSizeDocument>>, &DiskTypeDocument::sizes>("sizes", "Sizes with limits of their own."),
-        optional_field<Object<DiskSizeDocument>, &DiskTypeDocument::largest>("largest", "The most that can be bought."),
+        optional_field<Object<DiskSizeDocument>, &DiskTypeDocument::largest>("largest", "The largest size that the provider sells."),
         optional_field<Flag, &DiskTypeDocument::network>("network", "Whether it is attached over the network, so that the machine limits it."),
         required<Text, &DiskTypeDocument::source>("source", "Who measured it."),
     };
@@ -103,13 +103,14 @@ struct Table<MachineTypeDocument> {
     static constexpr Field<D> all[]{
         required<Integer<1, 1024>, &D::cores>("cores", "Hardware threads, as providers count virtual CPUs."),
         required<Bytes, &D::memory>("memory", "Its memory."),
-        required<Real<1, 1'000'000>, &D::speed>("speed", "Of one of them while all work, relative to an m6i."),
-        optional_field<Real<1, 1'000'000>, &D::thread_speed>("threadSpeed", "Of one thread on an idle machine, relative to an m6i. Default: speed."),
+        required<Real<1, 1'000'000>, &D::speed>("speed", "The speed of one vCPU while all are busy, relative to an m6i."),
+        optional_field<Real<1, 1'000'000>, &D::thread_speed>("threadSpeed",
+                                                             "The speed of one thread on an idle machine, relative to an m6i. Default: speed."),
         optional_field<Real<1, 1'000'000>, &D::speed_high>("speedHigh", "The upper end of speed, if it is uncertain."),
         optional_field<Real<1, 1'000'000>, &D::thread_speed_high>("threadSpeedHigh", "The upper end of threadSpeed, if it is uncertain."),
-        optional_field<Integer<1, 8>, &D::threads_per_core>("threadsPerCore", "How many of them share a physical core. Default: 2."),
-        optional_field<Bandwidth, &D::network>("network", "Each way, what may be counted on; no limit when it is not given."),
-        required<Text, &D::source>("source", "Who says so."),
+        optional_field<Integer<1, 8>, &D::threads_per_core>("threadsPerCore", "How many vCPUs share a physical core. Default: 2."),
+        optional_field<Bandwidth, &D::network>("network", "The guaranteed bandwidth in each direction. Default: no limit."),
+        required<Text, &D::source>("source", "The source of these values."),
     };
     return all;
   }
@@ -134,7 +135,7 @@ void add_disks(const Node& root, Catalogs& catalogs, Context& context) {
   DisksDocument document;
   if (!Object<DisksDocument>::read(root, document, context)) return;
   for (const auto& disk : document.disks) {
-    if (disk.fsync->maximum == Duration::max()) context.error(disk.fsync.place, "an fsync law needs a max");
+    if (disk.fsync->maximum == Duration::max()) context.error(disk.fsync.place, "the distribution of 'fsync' needs a 'max'");
     DiskType type{.name = *disk.name,
                   .fsync = *disk.fsync,
                   .iops = given_or_zero(disk.iops),

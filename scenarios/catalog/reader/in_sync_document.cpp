@@ -21,41 +21,47 @@ constexpr auto in_sync_fields() {
   using Wait = Wrap<Time<0, day_ns>>;
   return std::array{
       optional_field<Wrap<Integer<1, 15>>, &D::min_replicas>(
-          "minReplicas", "With fewer in-sync replicas, nothing is committed. Kafka's name is min.insync.replicas."),
+          "minReplicas", "The minimum number of in-sync replicas needed to commit a write (min.insync.replicas)."),
       optional_field<Wrap<Flag>, &D::caps_minimum>(
-          "capsMinimum", "Whether a minimum above the number of replicas counts as that number. Before Kafka 3.7, it refuses all writes instead."),
+          "capsMinimum",
+          "Whether 'minReplicas' is capped at the replication factor. Before Kafka 3.7, a higher minimum made all writes fail instead."),
       optional_field<Wrap<Enum<world::Acks>>, &D::acks>("acks", "What producers wait for: all in-sync replicas, or only the leader (acks=1)."),
-      optional_field<Wrap<Flag>, &D::unclean_election>("uncleanElection", "Whether a replica that is behind may lead if no other can."),
+      optional_field<Wrap<Flag>, &D::unclean_election>("uncleanElection",
+                                                       "Whether an out-of-sync replica may become the leader if no other replica can."),
       optional_field<Wrap<Flag>, &D::eligible_leaders>(
-          "eligibleLeaders", "Whether a replica may lead that left the in-sync set while nothing could be committed (KIP-966)."),
+          "eligibleLeaders", "Whether a replica stays eligible as leader if it left the in-sync set while nothing could be committed (KIP-966)."),
       optional_field<Timer, &D::heartbeat>("heartbeat", "The interval of a broker's heartbeats to the active controller."),
-      optional_field<Timer, &D::session>("session", "Without a heartbeat for so long, a broker is fenced: it leaves every in-sync set."),
-      optional_field<Timer, &D::lag>("lag", "A leader removes a follower that has not caught up for so long."),
+      optional_field<Timer, &D::session>("session",
+                                         "A broker that sends no heartbeat for this long is fenced, which removes it from every in-sync set."),
+      optional_field<Timer, &D::lag>("lag", "A leader removes a follower from the in-sync set if it has not caught up for this long."),
       optional_field<Wait, &D::balances_every>("preferredLeadersEvery",
-                                               "The interval at which preferred replicas get their leadership back. 0: never."),
+                                               "The interval at which preferred replicas get their leadership back. 0 means never."),
       optional_field<Wrap<Flag>, &D::followers_serve>("followerFetching", "Whether consumers read from a replica in their own zone."),
-      optional_field<Wait, &D::writeback>("writeback", "A machine that loses power loses what it wrote in this time. 0: each write is flushed."),
+      optional_field<Wait, &D::writeback>("writeback",
+                                          "How long writes stay in the page cache, where a power failure loses them. With 0, each write is flushed."),
       optional_field<Wrap<Bytes>, &D::segment_bytes>("segment",
-                                                     "The size of a segment of the log. After a crash, a broker reads the last one of each replica."),
-      optional_field<Wrap<PositiveTime>, &D::segment_age>("segmentAge", "A segment that is so old is closed although it is not full."),
-      optional_field<Wrap<Bytes>, &D::fetch_bytes>("fetch", "The most that a follower gets of one partition in one round trip."),
+                                                     "The size of a log segment. After a crash, a broker reads the last segment of each replica."),
+      optional_field<Wrap<PositiveTime>, &D::segment_age>("segmentAge", "A segment is closed at this age, even if it is not full."),
+      optional_field<Wrap<Bytes>, &D::fetch_bytes>("fetch", "The maximum amount of data that a follower fetches per partition in one round trip."),
       optional_field<Wrap<Bytes>, &D::batch_bytes>("batch", "The default of load.size."),
-      optional_field<Wait, &D::handover>("handover", "From the choice of a new leader until it accepts writes."),
-      optional_field<Wait, &D::admission>("admission", "From the first heartbeat of a fenced broker until it is unfenced."),
-      optional_field<Wait, &D::rejoin>("rejoin", "From then until a replica that lacks nothing is in sync again."),
-      optional_field<Wait, &D::fetch_backoff>("fetchBackoff", "The pause of a follower that has fetched before its preferred leader was ready."),
-      optional_field<Wait, &D::stop_timeout>("stopTimeout", "How long an orderly stop waits for a controller before the broker is killed."),
-      optional_field<Wrap<Bytes>, &D::retention_bytes>("retentionBytes", "The most that a partition keeps besides its open segment. 0B: no limit."),
-      optional_field<Wrap<Bytes>, &D::receive_buffer_bytes>("receiveBuffer", "The socket buffer of a follower. 0B: Linux chooses."),
-      optional_field<Wrap<Bytes>, &D::send_buffer_bytes>("sendBuffer", "The socket buffer of a leader. 0B: Linux chooses."),
-      optional_field<Wrap<Integer<1, 1000>>, &D::fetchers>("fetchers", "The connections of a follower to each other broker."),
-      optional_field<Wait, &D::consumer_timeout>("consumerTimeout", "How long consumers stay with a silent leader. 0: as long as producers."),
-      optional_field<Timer, &D::metadata_age>("metadataAge", "How long clients stay with a leader that does not know that it is replaced."),
+      optional_field<Wait, &D::handover>("handover", "The time from choosing a new leader until it accepts writes."),
+      optional_field<Wait, &D::admission>("admission", "The time from a fenced broker's first heartbeat until it is unfenced."),
+      optional_field<Wait, &D::rejoin>("rejoin", "The time from unfencing until an up-to-date replica rejoins the in-sync set."),
+      optional_field<Wait, &D::fetch_backoff>("fetchBackoff", "How long a follower backs off if it fetches before its preferred leader is ready."),
+      optional_field<Wait, &D::stop_timeout>("stopTimeout", "How long a graceful shutdown waits for a controller before the broker is killed."),
+      optional_field<Wrap<Bytes>, &D::retention_bytes>(
+          "retentionBytes", "The maximum amount of data that a partition keeps, excluding its open segment. 0B means no limit."),
+      optional_field<Wrap<Bytes>, &D::receive_buffer_bytes>("receiveBuffer", "The socket buffer of a follower. With 0B, Linux chooses the size."),
+      optional_field<Wrap<Bytes>, &D::send_buffer_bytes>("sendBuffer", "The socket buffer of a leader. With 0B, Linux chooses the size."),
+      optional_field<Wrap<Integer<1, 1000>>, &D::fetchers>("fetchers", "The number of connections from a follower to each other broker."),
+      optional_field<Wait, &D::consumer_timeout>(
+          "consumerTimeout", "How long consumers stay connected to an unresponsive leader. With 0, they wait as long as producers do."),
+      optional_field<Timer, &D::metadata_age>("metadataAge", "How long clients stay with a leader that does not know that it has been replaced."),
       optional_field<Timer, &D::group_session>("groupSession",
-                                               "A consumer that has not heard its coordinator for so long must join its group again."),
-      optional_field<Wrap<Flag>, &D::is_tiered>("tiered", "Whether closed segments are copied to an object storage."),
-      optional_field<Wrap<Time<0, 3650 * day_ns>>, &D::local_retention>("localRetention",
-                                                                        "How long the disks keep tiered segments. 0: the whole retention."),
+                                               "A consumer must rejoin its group if it has not heard from its coordinator for this long."),
+      optional_field<Wrap<Flag>, &D::is_tiered>("tiered", "Whether closed segments are copied to object storage."),
+      optional_field<Wrap<Time<0, 3650 * day_ns>>, &D::local_retention>(
+          "localRetention", "How long the disks keep tiered segments. With 0, they keep them for the whole retention period."),
   };
 }
 
@@ -110,7 +116,7 @@ void apply(const InSyncDocument& document, InSyncProduct& product, Context& cont
   lay(document.batch_bytes, product.batch_bytes);
   if (rules.session <= rules.heartbeat)
     context.error(document.session.given ? document.session.place : document.heartbeat.place,
-                  "the session must be longer than the interval of heartbeats, or healthy brokers are fenced");
+                  "the session must be longer than the heartbeat interval, or healthy brokers would be fenced");
   for (const Cited<std::int64_t>* size : {&document.fetch_bytes, &document.batch_bytes})
     if (size->given && **size < 1) context.error(size->place, "expected at least one byte");
 }

@@ -55,9 +55,8 @@ struct Table<DurationRangeDocument> {
   static const char* name() { return "durationRange"; }
   static Fields<DurationRangeDocument> fields() {
     static constexpr Field<DurationRangeDocument> all[]{
-        required<Real<1, 1'000>, &DurationRangeDocument::low>("low", "The shortest plausible mean, as a factor on the mean of the duration."),
-        required<Real<1'000, 1'000'000>, &DurationRangeDocument::high>("high",
-                                                                       "The longest plausible mean, as a factor on the mean of the duration."),
+        required<Real<1, 1'000>, &DurationRangeDocument::low>("low", "The shortest plausible mean, as a multiple of the mean duration."),
+        required<Real<1'000, 1'000'000>, &DurationRangeDocument::high>("high", "The longest plausible mean, as a multiple of the mean duration."),
     };
     return all;
   }
@@ -69,7 +68,7 @@ struct Table<ShapeDocument> {
   static Fields<ShapeDocument> fields() {
     static constexpr Field<ShapeDocument> all[]{
         required<Real<50, 20'000>, &ShapeDocument::shape>(
-            "shape", "Below 1, faults come in clusters; at 1, they are independent; above 1, they are more evenly spaced."),
+            "shape", "The shape parameter. Below 1, faults come in bursts. At 1, they are independent. Above 1, they are more evenly spaced."),
     };
     return all;
   }
@@ -81,9 +80,9 @@ struct Table<ArrivalDocument> {
   static Fields<ArrivalDocument> fields() {
     static constexpr Field<ArrivalDocument> all[]{
         optional_field<Object<ShapeDocument>, &ArrivalDocument::weibull>(
-            "weibull", "The times between faults have a Weibull law. Its mean follows from the rate."),
-        optional_field<Object<ShapeDocument>, &ArrivalDocument::gamma>("gamma",
-                                                                       "The times between faults have a gamma law. Its mean follows from the rate."),
+            "weibull", "The times between faults follow a Weibull distribution. Its mean is derived from the rate."),
+        optional_field<Object<ShapeDocument>, &ArrivalDocument::gamma>(
+            "gamma", "The times between faults follow a gamma distribution. Its mean is derived from the rate."),
     };
     return all;
   }
@@ -118,7 +117,7 @@ using ProbabilityText = Ranged<Fraction, ProbabilityDocument>;
 struct DurationRangeText {
   using Value = failure::Range;
   static bool read(const Node& node, failure::Range& out, Context& context) {
-    if (node.kind != Node::Kind::map) return context.error(node.place, "expected factors on the mean, '{low: 0.5, high: 2}'");
+    if (node.kind != Node::Kind::map) return context.error(node.place, "expected multiples of the mean, such as '{low: 0.5, high: 2}'");
     const Context::OneValue whole(context, node, true);
     DurationRangeDocument document;
     if (!Object<DurationRangeDocument>::read(node, document, context)) return false;
@@ -136,14 +135,14 @@ struct ArrivalText {
       ArrivalDocument document;
       if (!Object<ArrivalDocument>::read(node, document, context)) return false;
       if (document.weibull.has_value() == document.gamma.has_value())
-        return context.error(node.place, "expected one law, weibull or gamma, by its shape");
+        return context.error(node.place, "expected one distribution with its shape, either weibull or gamma");
       out = document.weibull ? Arrival{Law::Kind::weibull, *document.weibull->shape} : Arrival{Law::Kind::gamma, *document.gamma->shape};
       return true;
     }
     if (!check_scalar(node, "exponential, regular or {weibull: {shape: 0.7}}", context)) return false;
     if (node.text != "exponential" && node.text != "regular")
-      return context.error(node.place,
-                           "'" + node.text.substr(0, 60) + "' is no arrival law; expected exponential, regular or {weibull: {shape: 0.7}}");
+      return context.error(node.place, "'" + node.text.substr(0, 60) +
+                                           "' is not a known arrival distribution. Expected exponential, regular or {weibull: {shape: 0.7}}");
     out = {node.text == "regular" ? Law::Kind::fixed : Law::Kind::exponential, 1};
     context.explain(node, node.text);
     return true;
@@ -184,7 +183,7 @@ void apply(const EscalationDocument& document, const Place& place, failure::Mode
     mode.escalation = {.to = failure::Scope::region, .probability = 0.05, .range = {0.01, 0.2}};
   if (!mode.escalation) {
     if (!document.to.given || !document.probability.given) {
-      context.error(place, "a fault that grows needs to what and how often, '{to: region, probability: 5%}'");
+      context.error(place, "'escalates' needs a scope and a probability, such as '{to: region, probability: 5%}'");
       return;
     }
     mode.escalation.emplace();
@@ -206,7 +205,8 @@ struct Table<EscalationDocument> {
             "to", "The scope that the larger fault hits. It must enclose the scope of the failure mode."),
         optional_field<ProbabilityText, &EscalationDocument::probability>(
             "probability",
-            "The probability that a fault becomes the larger one. Default for zone-outage: as in the catalogue, or else 5 % (assumption)."),
+            "The probability that a fault escalates. For zone-outage, it defaults to the "
+            "catalogue's value, or to 5 % (assumption) if the catalogue has none."),
     };
     return all;
   }
@@ -217,14 +217,15 @@ struct Table<RepairDocument> {
   static const char* name() { return "repair"; }
   static Fields<RepairDocument> fields() {
     static constexpr Field<RepairDocument> all[]{
-        optional_field<Enum<Repairer>, &RepairDocument::by>(
-            "by", "'itself': the fault ends without people. 'people': the repair begins when 'operations.coverage' has somebody."),
+        optional_field<Enum<Repairer>, &RepairDocument::by>("by",
+                                                            "Who ends the fault. With 'itself', it ends without intervention. With 'people', the "
+                                                            "repair begins when somebody is on duty according to 'operations.coverage'."),
         optional_field<Integer<1, 10'000>, &RepairDocument::crews>(
             "crews", "How many faults are repaired at the same time. Others wait in the order in which they occurred. Default: no fault waits."),
         optional_field<Name, &RepairDocument::crew>(
             "crew", "The name of the crew. Failure modes that name the same crew share it. Default: each failure mode has its own."),
         optional_field<Integer<0, 10'000>, &RepairDocument::spares>(
-            "spares", "The number of spare parts in stock. Each fault takes one, and a new one is ordered."),
+            "spares", "The number of spare parts in stock. Each fault uses one, and a new one is ordered."),
         optional_field<LawText, &RepairDocument::delivery>(
             "delivery", "The time from the order of a part until its delivery. A fault waits for it if no part is in stock."),
     };
@@ -257,20 +258,20 @@ void apply(const RepairDocument& document, failure::Mode& mode, Context& context
   }
   if (document.crew.given) repair.crew = *document.crew;
   if (document.crew.given && repair.crews == 0)
-    context.error(document.crew.place, "a crew needs a number of crews, '{crew: " + repair.crew + ", crews: 1}'");
+    context.error(document.crew.place, "'crew' also requires 'crews', as in '{crew: " + repair.crew + ", crews: 1}'");
   if (document.spares.given || document.delivery.given) {
     const Place& place = document.spares.given ? document.spares.place : document.delivery.place;
     if (!repair.parts) repair.parts.emplace();
     if (document.spares.given) repair.parts->spares = *document.spares;
     if (document.delivery.given) repair.parts->delivery = *document.delivery;
-    if (repair.parts->delivery == Law{}) context.error(place, "spares are of use where a part is away for long: '{spares: 1, delivery: 10days}'");
+    if (repair.parts->delivery == Law{}) context.error(place, "'spares' requires a delivery time, such as '{spares: 1, delivery: 10days}'");
   }
   if (repair.parts && !repair.crew.empty()) {
     const Place& place = document.spares.given     ? document.spares.place
                          : document.delivery.given ? document.delivery.place
                          : document.crews.given    ? document.crews.place
                                                    : document.crew.place;
-    context.error(place, "faults that wait for spares are not simulated waiting for crews as well; leave one of them out");
+    context.error(place, "a fault cannot wait for both spares and crews. Remove one of them");
   }
 }
 
@@ -280,40 +281,46 @@ Fields<ModeDocument> Table<ModeDocument>::fields() {
   static constexpr Field<ModeDocument> all[]{
       optional_field<Enum<failure::Scope>, &ModeDocument::scope>("scope", "What one fault hits. Each element of this kind fails independently."),
       optional_field<Enum<failure::Effect>, &ModeDocument::effect>("effect", "What a fault does to the element."),
-      optional_field<RateText, &ModeDocument::rate>("rate", "How often one element fails, counted over the time in which it works."),
+      optional_field<RateText, &ModeDocument::rate>("rate", "How often one element fails, per unit of time in which it is working."),
       optional_field<ArrivalText, &ModeDocument::arrival>("arrival",
                                                           "How regular the times between faults are: 'exponential' for independent faults, 'regular' "
                                                           "for maintenance. Default: exponential, or as in the catalogue."),
       optional_field<Fraction, &ModeDocument::availability>(
-          "availability", "The availability of one element, as a provider promises it: '99.95%'. It replaces the rate or the duration."),
+          "availability", "The availability of one element, such as '99.95%' from a provider's SLA. It replaces the rate or the duration."),
       optional_field<LawText, &ModeDocument::duration>("duration", "How long a fault lasts."),
       optional_field<DurationRangeText, &ModeDocument::duration_range>("durationRange", "The plausible range of the mean duration."),
       optional_field<OrOff<Object<EscalationDocument>>, &ModeDocument::escalates>(
-          "escalates", "The probability that a fault hits, from its beginning, the larger element around its own: '{to: region, probability: 5%}'."),
-      optional_field<RepairText, &ModeDocument::repair>("repair", "Who ends the fault, and whether it waits for people or spare parts."),
-      optional_field<Fraction, &ModeDocument::loss>("loss",
-                                                    "For the effect lossy, the share of packets that are lost; for slow-cpu, of the CPU time."),
+          "escalates",
+          "The probability that a fault hits the enclosing element instead, such as the whole region of a zone: "
+          "'{to: region, probability: 5%}'. The larger element fails from the start of the fault."),
+      optional_field<RepairText, &ModeDocument::repair>("repair", "Who ends the fault, and whether it waits for operators or spare parts."),
+      optional_field<Fraction, &ModeDocument::loss>(
+          "loss", "The share of packets that are lost (effect lossy), or the share of CPU time that is lost (effect slow-cpu)."),
       optional_field<PositiveTime, &ModeDocument::extra_delay>(
-          "extraDelay", "For the effect slow, the additional delay of each message; for slow-disk, of each write."),
+          "extraDelay", "The additional delay of each message (effect slow), or of each write (effect slow-disk)."),
       optional_field<PositiveTime, &ModeDocument::within>(
-          "within", "Only for the scope cluster: the fault hits only clusters in several regions, each within this round-trip time of the next."),
-      optional_field<Flag, &ModeDocument::deletes>(
-          "deletes",
-          "Only for the effect replace of a cluster: people or software delete the data. Backups remain, and a hot standby repeats the deletion."),
+          "within",
+          "Only for the scope cluster: limits the fault to multi-region clusters whose regions are close "
+          "together. Each region must be within this round-trip time of the next one."),
+      optional_field<Flag, &ModeDocument::deletes>("deletes",
+                                                   "Only for the effect replace on a cluster: whether an operator or software deletes the "
+                                                   "data. Backups survive this, but a hot standby replicates the deletion."),
       optional_field<Enum<failure::Holder>, &ModeDocument::ends>(
           "ends",
-          "Only for the effects stop and planned-stop: the longest-lived holder of data that the fault ends. See disk.lifetime. Default: by the "
-          "scope, the effect and the platform."),
+          "Only for the effects stop and planned-stop: whether the fault ends the container, the pod or the node. Data with that "
+          "disk.lifetime, or a shorter one, are lost. Default: depends on the scope, the effect and the platform."),
       optional_field<List<Sited<Name>, 1, Single::allowed>, &ModeDocument::components>(
           "components", "Only for the scopes component and external: the components that the fault hits. Default: all."),
       optional_field<Text, &ModeDocument::source>("source", "The source of rate and duration, or the word 'assumption'."),
       optional_field<Enum<failure::Evidence>, &ModeDocument::evidence>(
           "evidence",
-          "What the rate rests on; answers say how much downtime rests on assumed rates. Default: assumed if the source begins with "
-          "'assumption', measured if the scenario gives the rate, else as in the catalogue."),
+          "How well the rate is supported by data. The results show how much of the downtime comes "
+          "from assumed rates. Default: 'assumed' if the source begins with 'assumption', 'measured' "
+          "if the scenario gives the rate, otherwise as in the catalogue."),
       optional_field<Enum<failure::Evidence>, &ModeDocument::duration_evidence>(
           "durationEvidence",
-          "The same for the duration. Default: as 'evidence' and 'source' say if the scenario gives the duration, else as in the catalogue."),
+          "How well the duration is supported by data. Default: derived from 'evidence' and "
+          "'source' if the scenario gives the duration, otherwise as in the catalogue."),
       optional_field<Enum<failure::FaultKind>, &ModeDocument::kind>(
           "kind",
           "Systemic faults are operator errors and bugs that hit the whole cluster at once. Default: systemic for the scope cluster, unless "
@@ -329,10 +336,10 @@ namespace {
 void promise(const ModeDocument& document, failure::Mode& mode, Context& context) {
   const double up = *document.availability;
   if (document.rate.given && document.duration.given) {
-    context.error(document.availability.place, "the availability follows from rate and duration; leave one of the three out");
+    context.error(document.availability.place, "rate and duration already determine the availability. Remove one of the three");
   } else if (up <= 0 || up >= 1) {
     context.error(document.availability.place,
-                  "expected more than 0 % and less than 100 %; for a fault that never comes write '" + *document.name + ": off'");
+                  "expected more than 0 % and less than 100 %. To turn the fault off, write '" + *document.name + ": off'");
   } else if (document.rate.given && document.rate->base > 0) {
     const double down_s = (1 - up) / up / document.rate->base;
     mode.duration = mode.duration.mean_s() > 0 ? mode.duration.stretched(down_s / mode.duration.mean_s()) : Law::exponential(from_seconds(down_s));
@@ -374,12 +381,12 @@ failure::Mode new_mode(const std::string& name) {
 const char* misplaced(failure::Effect effect, failure::Scope scope) {
   using enum failure::Effect;
   using failure::Scope;
-  if (effect == export_stop) return scope == Scope::cluster ? nullptr : "export-stop hits a cluster";
+  if (effect == export_stop) return scope == Scope::cluster ? nullptr : "the effect export-stop requires the scope cluster";
   if (effect == cut_clients) {
     const bool fits = scope == Scope::broker || scope == Scope::region || scope == Scope::cluster || scope == Scope::backbone;
-    return fits ? nullptr : "cut-clients hits a broker, a region, a cluster or the backbone";
+    return fits ? nullptr : "the effect cut-clients requires the scope broker, region, cluster or backbone";
   }
-  return scope != Scope::backbone || effect == cut || effect == slow || effect == lossy ? nullptr : "the backbone has the effects cut, slow, lossy and cut-clients";
+  return scope != Scope::backbone || effect == cut || effect == slow || effect == lossy ? nullptr : "the backbone supports only the effects cut, slow, lossy and cut-clients";
 }
 
 namespace {
@@ -388,9 +395,9 @@ void apply_holder(const ModeDocument& document, failure::Mode& mode, Context& co
   if (!document.ends.given) return;
   mode.ends = *document.ends;
   if (!traits(mode.effect).stops || traits(mode.effect).damages_disks())
-    context.error(document.ends.place, "'ends' belongs to the effects stop and planned-stop");
+    context.error(document.ends.place, "'ends' applies only to the effects stop and planned-stop");
   else if (mode.ends == failure::Holder::volume)
-    context.error(document.ends.place, "a fault that ends volumes has the effect replace; expected container, pod or node");
+    context.error(document.ends.place, "expected container, pod or node. For a fault that destroys volumes, use the effect replace");
 }
 
 void apply_evidence(const ModeDocument& document, failure::Mode& mode) {
@@ -412,7 +419,8 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
     mode.duration = *document.duration;
     mode.duration_factor = {1, 1};  // The plausible range of the catalogue does not apply to the new duration.
     if (!std::isfinite(mode.duration.mean_s()))
-      context.error(document.duration.place, "this law has no mean, so the share of time it takes has none; a pareto law needs a tail above 1");
+      context.error(document.duration.place,
+                    "this distribution has no finite mean, so the downtime cannot be computed. A pareto distribution needs a tail above 1");
   }
   if (document.availability.given) promise(document, mode, context);
   if (document.duration_range.given) mode.duration_factor = *document.duration_range;
@@ -438,11 +446,12 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
   for (const auto& name : document.components) mode.components.push_back(*name);
   if (document.rate.given) {
     if (document.rate->base <= 0)
-      context.error(document.rate.place, "a rate of nothing: write '" + *document.name + ": off' instead");
+      context.error(document.rate.place, "the rate must be above 0. To turn the fault off, write '" + *document.name + ": off' instead");
     else if (1 / document.rate->base > 1e5 * seconds(year))
-      context.error(document.rate.place, "less than once in 100,000 years: write '" + *document.name + ": off' instead");
+      context.error(document.rate.place,
+                    "the rate is less than once in 100,000 years. To turn the fault off, write '" + *document.name + ": off' instead");
     else if (document.rate->base > 1)
-      context.error(document.rate.place, "more than one fault a second is no availability model");
+      context.error(document.rate.place, "the rate must be at most one fault per second");
     mode.rate_per_year = {document.rate->low * seconds(year), document.rate->high * seconds(year)};
   }
   if (context.error_count() == before && (document.rate.given || document.arrival.given)) {
@@ -458,33 +467,35 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
   const bool is_link = is_cut || traits(mode.effect).slows_links();
   const bool is_beside = mode.scope == component || mode.scope == external;
   if (is_beside && (mode.effect != failure::Effect::stop || mode.escalation))
-    context.error(place, "what runs beside the brokers can stop, and its faults do not grow");
-  if (!is_beside && !mode.components.empty()) context.error(place, "'components' belongs to the scopes component and external");
+    context.error(place, "the scopes component and external support only the effect stop, and their faults cannot escalate");
+  if (!is_beside && !mode.components.empty()) context.error(place, "'components' applies only to the scopes component and external");
   if (const char* why = misplaced(mode.effect, mode.scope)) context.error(place, why);
-  if (is_pair && !is_link) context.error(place, "a pair can be cut, slow or lossy; nothing else happens to the link between two places");
+  if (is_pair && !is_link) context.error(place, "a link between two places can only be cut, slow or lossy");
   if (mode.escalation && !failure::encloses(mode.escalation->to, mode.scope))
-    context.error(place, std::string("a fault of a ") + Enum<failure::Scope>::word(mode.scope) + " cannot grow to a " +
+    context.error(place, std::string("a fault of a ") + Enum<failure::Scope>::word(mode.scope) + " cannot escalate to a " +
                              Enum<failure::Scope>::word(mode.escalation->to) +
-                             "; broker, node, rack, zone, region enclose each other, a cluster its brokers, and a pool-in-zone its nodes");
+                             ". Faults escalate in the order broker, node, rack, zone, region. A broker can "
+                             "also escalate to its cluster, and a node to its pool-in-zone");
   else if (mode.escalation && !failure::can_escalate(mode.effect))
-    context.error(place, std::string("the effect ") + Enum<failure::Effect>::word(mode.effect) + " cannot grow; write 'escalates: off'");
+    context.error(place, std::string("the effect ") + Enum<failure::Effect>::word(mode.effect) + " cannot escalate. Write 'escalates: off'");
   if ((mode.repair.people || !mode.repair.crew.empty() || mode.repair.parts) && !failure::can_be_repaired(mode.effect))
-    context.error(place, std::string("nobody repairs the effect ") + Enum<failure::Effect>::word(mode.effect) + "; write 'repair: itself'");
+    context.error(place, std::string("operators cannot repair the effect ") + Enum<failure::Effect>::word(mode.effect) + ". Write 'repair: itself'");
   if (is_cut && (mode.scope == cluster || (mode.escalation && mode.escalation->to == cluster)))
     context.error(place, "a cluster cannot be cut from itself");
   if (is_cut && (mode.scope == pool_in_zone || (mode.escalation && mode.escalation->to == pool_in_zone)))
-    context.error(place, "a pool's nodes have no link of their own to the rest of their zone that could be cut");
+    context.error(place, "the nodes of a pool cannot be cut off, because they have no separate link to the rest of their zone");
   if (mode.effect == failure::Effect::lossy && mode.loss <= 0) context.error(place, "the effect lossy needs a loss such as '15%'");
-  if (mode.effect == failure::Effect::lossy && mode.loss >= 1) context.error(place, "a loss of everything is the effect cut");
+  if (mode.effect == failure::Effect::lossy && mode.loss >= 1)
+    context.error(place, "the loss must be below 100 %. To drop all packets, use the effect cut");
   const bool lacks_cpu = mode.effect == failure::Effect::slow_cpu;
   if (lacks_cpu && (mode.loss <= 0 || mode.loss >= 1)) context.error(place, "the effect slow-cpu needs a loss below 100 %, such as '90%'");
   const bool is_slow = mode.effect == failure::Effect::slow || mode.effect == failure::Effect::slow_disk;
   if (is_slow && mode.extra_delay <= Duration{0})
     context.error(place, std::string("the effect ") + Enum<failure::Effect>::word(mode.effect) + " needs an extraDelay such as '50ms'");
   if (document.loss.given && mode.effect != failure::Effect::lossy && !lacks_cpu)
-    context.error(document.loss.place, "loss belongs to the effects lossy and slow-cpu");
-  if (document.within.given && mode.scope != cluster) context.error(document.within.place, "'within' belongs to the scope cluster");
-  if (document.extra_delay.given && !is_slow) context.error(document.extra_delay.place, "extraDelay belongs to the effects slow and slow-disk");
+    context.error(document.loss.place, "loss applies only to the effects lossy and slow-cpu");
+  if (document.within.given && mode.scope != cluster) context.error(document.within.place, "'within' applies only to the scope cluster");
+  if (document.extra_delay.given && !is_slow) context.error(document.extra_delay.place, "extraDelay applies only to the effects slow and slow-disk");
   return context.error_count() == before;
 }
 

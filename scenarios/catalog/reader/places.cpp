@@ -99,7 +99,7 @@ std::optional<UnknownRegion> unknown_region(const cost::PriceBook& prices, const
   if (is_everywhere(prices.machines) || is_everywhere(prices.hardware)) return {};
   const std::vector<std::string> known = cost::regions(prices);
   if (known.empty() || std::find(known.begin(), known.end(), name) != known.end()) return {};
-  UnknownRegion unknown{.text = "the prices '" + prices.name + "' know no region '" + name + '\'', .meant = nearest(name, known)};
+  UnknownRegion unknown{.text = "the price catalogue '" + prices.name + "' has no region '" + name + '\'', .meant = nearest(name, known)};
   unknown.is_misspelt = !unknown.meant.empty();
   if (const cost::Region* in_city = unknown.is_misspelt ? nullptr : region_at(prices, name)) unknown.meant = in_city->name;
   if (!unknown.meant.empty()) unknown.text += "; did you mean '" + unknown.meant + "'?";

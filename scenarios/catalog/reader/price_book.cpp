@@ -19,7 +19,7 @@ class Books {
 
   void add(const MachineRow& row) {
     if (row.per_hour.given == row.per_month.given) {
-      good_ = context_.error(row.type.place, "either perHour or perMonth");
+      good_ = context_.error(row.type.place, "give exactly one of perHour and perMonth");
       return;
     }
     const bool by_hour = row.per_hour.given;
@@ -43,7 +43,7 @@ class Books {
 
   void add(const DiskRow& row) {
     if (row.per_gib_month.given == row.tiers.given) {
-      good_ = context_.error(row.type.place, "either perGiBMonth or tiers");
+      good_ = context_.error(row.type.place, "give exactly one of perGiBMonth and tiers");
       return;
     }
     cost::DiskPrice price{.type = *row.type,
@@ -132,7 +132,7 @@ class Books {
 
   void once(const std::string& what, const std::string& region, const Place& place) {
     if (!seen_.insert({what, region}).second)
-      good_ = context_.error(place, "this price is there twice: " + what + (region.empty() ? "" : ", " + region));
+      good_ = context_.error(place, "this price is listed twice: " + what + (region.empty() ? "" : ", " + region));
   }
 
   cost::PriceBook& book_;

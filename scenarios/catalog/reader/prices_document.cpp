@@ -51,9 +51,10 @@ struct Table<SourceDocument> {
     using D = SourceDocument;
     static constexpr Field<D> all[]{
         required<Text, &D::title>("title", "The name and address of the source."),
-        required<DateText, &D::date>("date", "Of which day the prices are."),
-        required<Enum<cost::Confidence>, &D::confidence>(
-            "confidence", "A: generated from the provider's interface; B: a published tool's recorded output; C: at second hand, or assumed."),
+        required<DateText, &D::date>("date", "The date of the prices."),
+        required<Enum<cost::Confidence>, &D::confidence>("confidence",
+                                                         "How reliable the prices are. A means that they come from the provider's API. B means the "
+                                                         "recorded output of a published tool. C means second-hand or assumed prices."),
     };
     return all;
   }
@@ -69,8 +70,8 @@ struct Table<MachineRow> {
         required<Name, &D::family>("family", "A group of machine types with similar prices per vCPU: general, compute, memory, storage, burstable."),
         required<Integer<1, 10'000>, &D::vcpus>("vcpus", "The number of vCPUs."),
         field<Enum<cost::Purchase>, &D::purchase>("purchase", "on-demand", "needs no commitment", "How the machine is bought."),
-        optional_field<PriceByRegion, &D::per_hour>("perHour", "The price of an hour, for all regions or by region."),
-        optional_field<PriceByRegion, &D::per_month>("perMonth", "The price of a month, for all regions or by region."),
+        optional_field<PriceByRegion, &D::per_hour>("perHour", "The hourly price, for all regions or by region."),
+        optional_field<PriceByRegion, &D::per_month>("perMonth", "The monthly price, for all regions or by region."),
         optional_field<Fraction, &D::whole_month>("wholeMonth", "The discount for a machine that runs for the whole month."),
         required<Name, &D::source>("source", of_source),
     };
@@ -123,7 +124,7 @@ struct Table<DiskRow> {
         optional_field<Integer<0, 1'000'000>, &D::mbps_included>("MBpsIncluded",
                                                                  "The throughput in megabytes per second that the price of a disk includes."),
         optional_field<Decimal, &D::per_mbps_month>("perMBpsMonth", "The price of each further megabyte per second, per month."),
-        optional_field<Flag, &D::counts_mebibytes>("inMiB", "Whether these two count mebibytes."),
+        optional_field<Flag, &D::counts_mebibytes>("inMiB", "Whether the two throughput keys count mebibytes instead of megabytes."),
         required<Name, &D::source>("source", of_source),
     };
     return all;
@@ -136,11 +137,11 @@ struct Table<TransferRow> {
   static Fields<TransferRow> fields() {
     using D = TransferRow;
     static constexpr Field<D> all[]{
-        required<Enum<cost::Scope>, &D::scope>("scope", "The border that the traffic crosses: cross-zone, cross-region, internet."),
+        required<Enum<cost::Scope>, &D::scope>("scope", "The boundary that the traffic crosses: cross-zone, cross-region, internet."),
         optional_field<Regions, &D::from>("from", "The regions that the traffic leaves. Default: any region."),
         optional_field<Regions, &D::to>("to", "The regions that the traffic enters. Default: any region."),
-        required<Decimal, &D::out>("out", "The price of a GB that leaves."),
-        field<Decimal, &D::in>("in", "0", "free at most providers", "The price of a GB that arrives."),
+        required<Decimal, &D::out>("out", "The price per GB of outbound traffic."),
+        field<Decimal, &D::in>("in", "0", "free at most providers", "The price per GB of inbound traffic."),
         required<Name, &D::source>("source", of_source),
     };
     return all;
@@ -155,7 +156,7 @@ struct Table<ServiceRow> {
     static constexpr Field<D> all[]{
         required<Name, &D::name>(
             "name",
-            "The name of the service, as scenarios write it. The program itself looks up kubernetes, object-storage, object-storage-put, "
+            "The name of the service, as scenarios write it. nines itself looks up kubernetes, object-storage, object-storage-put, "
             "object-storage-traffic (backups to another region), transit-gateway-attachment and transit-gateway-traffic."),
         required<Enum<cost::Unit>, &D::per>("per", "The unit of the price: hour, month, year, GB, GiB, GiBMonth or thousand."),
         required<PriceByRegion, &D::price>("price", "The price, for all regions or by region."),
@@ -177,7 +178,8 @@ struct Table<HardwareRow> {
         required<Integer<1, 30>, &D::life_years>("lifeYears", "The years over which the purchase price is written off."),
         required<Fraction, &D::spare>("spare", "The share of machines that are bought in addition to those that run."),
         required<Decimal, &D::kilowatts>("kilowatts", "The average power of one machine in kW."),
-        required<Decimal, &D::effectiveness>("powerUsageEffectiveness", "The power of the whole building divided by the power of its machines: 1.5."),
+        required<Decimal, &D::effectiveness>("powerUsageEffectiveness",
+                                             "The power of the whole building divided by the power of its machines, such as 1.5."),
         required<Decimal, &D::per_kilowatt_hour>("perKilowattHour", "The price of a kWh."),
         required<Integer<1, 50>, &D::rack_units>("rackUnits", "The height of the machine in rack units."),
         required<Decimal, &D::per_rack_unit_month>("perRackUnitMonth", "The price of a rack unit per month."),
@@ -252,7 +254,7 @@ Fields<PricesDocument> Table<PricesDocument>::fields() {
       optional_field<List<Object<TransferRow>>, &D::transfers>("transfers", "The prices of traffic."),
       optional_field<List<Object<ServiceRow>>, &D::services>("services", "The prices of other services, by name."),
       optional_field<List<Object<HardwareRow>>, &D::hardware>("hardware", "The costs of your own machines."),
-      optional_field<Object<StaffRow>, &D::staff>("staff", "The costs of people."),
+      optional_field<Object<StaffRow>, &D::staff>("staff", "The cost of staff."),
   };
   return all;
 }

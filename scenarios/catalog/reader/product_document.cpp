@@ -43,26 +43,31 @@ struct Table<MemberRulesDocument> {
     using Wait = Sourced<HealingTime>;
     static constexpr Field<D> all[]{
         optional_field<Sourced<Integer<0, 14>>, &D::most_learners>("maxLearners",
-                                                                   "The most members without a vote in a partition. Default: no limit."),
+                                                                   "The maximum number of non-voting members per partition. Default: no limit."),
         optional_field<Sourced<Enum<Promotion>>, &D::promotion>("promotion", "The default of cluster.promotion. Default: by-hand."),
-        optional_field<Wait, &D::promotes_after>("promotesAfter", "How long a voter is away before redundancy zones replace it. Default: 0s."),
-        optional_field<Sourced<Flag>, &D::has_witnesses>("witness", "Whether it has voters that never lead. Default: true."),
+        optional_field<Wait, &D::promotes_after>("promotesAfter", "How long a voter must be down before redundancy zones replace it. Default: 0s."),
+        optional_field<Sourced<Flag>, &D::has_witnesses>("witness",
+                                                         "Whether the product supports witnesses, which vote but never lead. Default: true."),
         optional_field<Sourced<Flag>, &D::joins_as_voter>("joinsAsVoter", "Whether a new voter counts before it has caught up. Default: false."),
-        optional_field<Sourced<Flag>, &D::checks_health>("checksHealth", "Whether it adds no member while a voter is away. Default: false."),
-        optional_field<Sourced<Flag>, &D::needs_replacing>("needsReplacing", "Whether people replace a member with an empty disk. Default: false."),
+        optional_field<Sourced<Flag>, &D::checks_health>("checksHealth",
+                                                         "Whether the product refuses to add a member while a voter is down. Default: false."),
+        optional_field<Sourced<Flag>, &D::needs_replacing>("needsReplacing",
+                                                           "Whether operators must replace a member that has an empty disk. Default: false."),
         optional_field<Sourced<Enum<SelfHealing>>, &D::healing>(
-            "healing", "Whether it removes a member that stays away, or copies its replicas to other brokers. Default: none."),
-        optional_field<Sourced<Flag>, &D::is_healing_on>("healsByDefault", "Whether it does so without cluster.selfHealing. Default: true."),
+            "healing", "Whether the product removes a member that stays down, or copies its replicas to other brokers. Default: none."),
+        optional_field<Sourced<Flag>, &D::is_healing_on>("healsByDefault",
+                                                         "Whether self-healing is on even without cluster.selfHealing. Default: true."),
         optional_field<Wait, &D::heals_after>("healsAfter", "The default of cluster.selfHealing.after. Default: 0s."),
         optional_field<Sourced<Integer<1, 15>>, &D::least_voters>("minQuorum", "The default of cluster.selfHealing.minQuorum. Default: 1."),
-        optional_field<Wait, &D::looks_every>("looksEvery", "The interval at which it looks for such members. Default: 0s."),
-        optional_field<Wait, &D::stable>("stableAfter", "How long a member is back before it may vote again. Default: 0s."),
+        optional_field<Wait, &D::looks_every>("looksEvery", "How often the product checks for members that are down. Default: 0s."),
+        optional_field<Wait, &D::stable>("stableAfter", "How long a member must be back before it may vote again. Default: 0s."),
         optional_field<Sourced<Flag>, &D::rejoins>(
-            "rejoins", "Whether a member that it has removed joins by itself. If not, somebody deletes its data and joins it. Default: true."),
-        optional_field<Sourced<Flag>, &D::adds_absent>("addsAbsent", "Whether it adds a member that does not run. Default: false."),
-        optional_field<Sourced<Flag>, &D::promotes_absent>("promotesAbsent",
-                                                           "Whether it promotes a learner that had caught up and is away. Default: false."),
-        optional_field<Sourced<Flag>, &D::removes_needed>("removesNeeded", "Whether it removes a voter that the quorum needs. Default: false."),
+            "rejoins", "Whether a removed member rejoins automatically. If not, an operator must delete its data and add it again. Default: true."),
+        optional_field<Sourced<Flag>, &D::adds_absent>("addsAbsent", "Whether the product can add a member that is not running. Default: false."),
+        optional_field<Sourced<Flag>, &D::promotes_absent>(
+            "promotesAbsent", "Whether the product promotes a learner that had caught up but is now down. Default: false."),
+        optional_field<Sourced<Flag>, &D::removes_needed>("removesNeeded",
+                                                          "Whether the product removes a voter that the quorum needs. Default: false."),
         optional_field<Sourced<Flag>, &D::can_change>("changeable", "Whether steps may change the members. Default: true, or false with 'inSync'."),
     };
     return all;
@@ -89,18 +94,23 @@ struct Table<StepsDocument> {
     using D = StepsDocument;
     using Procedure = Sourced<Text>;
     static constexpr Field<D> all[]{
-        optional_field<Procedure, &D::fewer_brokers>("fewerBrokers", "What people do before brokers are removed, or in-place."),
-        optional_field<Procedure, &D::more_brokers>("moreBrokers", "What people do so that new brokers take part, or in-place."),
-        optional_field<Procedure, &D::fewer_partitions>("fewerPartitions", "What people do to get fewer partitions, or in-place."),
-        optional_field<Procedure, &D::more_partitions>("morePartitions", "What people do to get more partitions, or in-place."),
-        optional_field<Procedure, &D::replication>("replication", "What people do to get another number of replicas, or in-place."),
-        optional_field<Procedure, &D::downgrade>("downgrade", "What people do to return to an earlier minor release, or in-place."),
-        optional_field<Procedure, &D::patch_downgrade>("patchDowngrade", "The same for an earlier patch. Default: in-place."),
-        optional_field<Procedure, &D::skipped_release>("skippedRelease", "What people do instead of a longer upgrade, or in-place."),
-        optional_field<Sourced<Integer<1, 100>>, &D::most_releases>("maxReleases", "The minor releases that one upgrade may advance. Default: 1."),
-        optional_field<Sourced<List<Object<DirectUpgradeDocument>, 1>>, &D::direct_upgrades>("directUpgrades", "Further upgrades that it supports."),
+        optional_field<Procedure, &D::fewer_brokers>("fewerBrokers", "The procedure before brokers are removed, or 'in-place' if none is needed."),
+        optional_field<Procedure, &D::more_brokers>("moreBrokers", "The procedure that puts new brokers to use, or 'in-place' if none is needed."),
+        optional_field<Procedure, &D::fewer_partitions>("fewerPartitions", "The procedure for removing partitions, or 'in-place' if none is needed."),
+        optional_field<Procedure, &D::more_partitions>("morePartitions", "The procedure for adding partitions, or 'in-place' if none is needed."),
+        optional_field<Procedure, &D::replication>("replication",
+                                                   "The procedure for changing the replication factor, or 'in-place' if none is needed."),
+        optional_field<Procedure, &D::downgrade>("downgrade",
+                                                 "The procedure for downgrading to an earlier minor release, or 'in-place' if none is needed."),
+        optional_field<Procedure, &D::patch_downgrade>("patchDowngrade", "The procedure for downgrading to an earlier patch. Default: in-place."),
+        optional_field<Procedure, &D::skipped_release>("skippedRelease",
+                                                       "The procedure for an upgrade that skips releases, or 'in-place' if none is needed."),
+        optional_field<Sourced<Integer<1, 100>>, &D::most_releases>("maxReleases",
+                                                                    "The number of minor releases that one upgrade may advance. Default: 1."),
+        optional_field<Sourced<List<Object<DirectUpgradeDocument>, 1>>, &D::direct_upgrades>("directUpgrades",
+                                                                                             "Additional upgrade paths that the product supports."),
         optional_field<Procedure, &D::upgrades_from>("upgradesFrom", "The earliest patch that may be upgraded to the next minor release."),
-        optional_field<Procedure, &D::pre_release>("preRelease", "What people do to change from or to a pre-release. Default: in-place."),
+        optional_field<Procedure, &D::pre_release>("preRelease", "The procedure for changing from or to a pre-release. Default: in-place."),
     };
     return all;
   }
@@ -127,9 +137,10 @@ struct Table<RecommendedSizeDocument> {
     using D = RecommendedSizeDocument;
     static constexpr Field<D> all[]{
         optional_field<Rate, &D::up_to>("upTo", "The highest load for this size. Default: any."),
-        optional_field<Integer<1, 1024>, &D::cores>("cores", "The fewest vCPUs of a broker's machine."),
-        optional_field<Integer<1, 1024>, &D::physical_cores>("physicalCores", "The fewest physical cores. Two vCPUs of most machines share one."),
-        optional_field<Bytes, &D::memory>("memory", "The least memory of a broker's machine."),
+        optional_field<Integer<1, 1024>, &D::cores>("cores", "The minimum number of vCPUs of a broker's machine."),
+        optional_field<Integer<1, 1024>, &D::physical_cores>("physicalCores",
+                                                             "The minimum number of physical cores. On most machines, two vCPUs share one core."),
+        optional_field<Bytes, &D::memory>("memory", "The minimum memory of a broker's machine."),
     };
     return all;
   }
@@ -178,24 +189,27 @@ Fields<ProductDocument> Table<ProductDocument>::fields() {
   using D = ProductDocument;
   using Evidence = Sourced<Enum<analysis::Grounds>>;
   static constexpr Field<D> all[]{
-      required<Text, &D::name>("name", "What people call the product."),
-      optional_field<Object<ProductWordsDocument>, &D::words>("words", "The nouns of its answers."),
-      optional_field<Text, &D::scope>("scope", "What the first line of an answer says if the profile covers only a part of the product."),
+      required<Text, &D::name>("name", "The common name of the product."),
+      optional_field<Object<ProductWordsDocument>, &D::words>("words", "The product's own terms, which the output uses."),
+      optional_field<Text, &D::scope>("scope", "What the first line of the output says if the profile covers only a part of the product."),
       optional_field<Evidence, &D::elections>("elections", "Whether the rules under 'raft' were compared with the running product."),
-      optional_field<Evidence, &D::capacity>("capacity", "The same for the costs under 'service'."),
+      optional_field<Evidence, &D::capacity>("capacity", "Whether the costs under 'service' were compared with the running product."),
       optional_field<Sourced<Enum<LoadUnit>>, &D::load>("load", "What --load counts. Default: appends."),
       optional_field<Sourced<Enum<PlacementRule>>, &D::placement>("placement", "The default of cluster.placement. Default: round-robin."),
-      optional_field<Sourced<Text>, &D::zone_setting>("zoneSetting", "What users do to get the placement across-zones. Default: it cannot."),
-      optional_field<Sourced<Enum<EqualZones>>, &D::equal_zones>("equalZones", "Who leads if zones have one priority. Default: take-turns."),
-      optional_field<Sourced<Text>, &D::zone_aware_since>("zoneAwareSince", "The later release that brought the placement zoneAware."),
+      optional_field<Sourced<Text>, &D::zone_setting>(
+          "zoneSetting", "The setting that enables the placement across-zones. Default: the product does not support it."),
+      optional_field<Sourced<Enum<EqualZones>>, &D::equal_zones>(
+          "equalZones", "Which zone gets the leaders if several have the same priority. Default: take-turns."),
+      optional_field<Sourced<Text>, &D::zone_aware_since>("zoneAwareSince", "The later release that introduced the placement zoneAware."),
       optional_field<Sourced<Time<1'000'000'000, 86'400'000'000'000>>, &D::balances_every>(
           "balancesEvery", "The interval of its own leader balancer. Default: it has none."),
-      optional_field<Sourced<Text>, &D::sync_setting>("syncSetting", "What users do to get 'raft.flushDelay: 0'."),
+      optional_field<Sourced<Text>, &D::sync_setting>("syncSetting", "The setting that corresponds to 'raft.flushDelay: 0'."),
       optional_field<Sourced<Enum<BackupContent>>, &D::backup>("backup", "What a backup holds. Default: snapshot."),
-      optional_field<Sourced<Flag>, &D::has_continuous_backups>("continuousBackups", "Whether it has them. Default: false."),
+      optional_field<Sourced<Flag>, &D::has_continuous_backups>("continuousBackups",
+                                                                "Whether the product supports continuous backups. Default: false."),
       optional_field<Sourced<Flag>, &D::compresses>("compresses", "Whether it can compress replication. Default: false."),
       optional_field<Sourced<Name>, &D::metadata_capability>("metadataGroup", "The capability that needs a majority of all brokers. Default: none."),
-      optional_field<Sourced<Integer<1, 15>>, &D::most_replicas>("maxReplicas", "The most replicas of a partition. Default: no limit."),
+      optional_field<Sourced<Integer<1, 15>>, &D::most_replicas>("maxReplicas", "The maximum number of replicas per partition. Default: no limit."),
       optional_field<Sourced<Flag>, &D::needs_odd_replicas>("oddReplicas", "Whether it rejects even numbers of replicas. Default: false."),
       optional_field<Sourced<Integer<1, 1000>>, &D::least_heartbeats>("minHeartbeats", "The shortest election timeout, in heartbeats."),
       optional_field<Sourced<PositiveTime>, &D::longest_election_timeout>("maxElectionTimeout", "The longest election timeout that it accepts."),
@@ -203,25 +217,26 @@ Fields<ProductDocument> Table<ProductDocument>::fields() {
       optional_field<Name, &D::services_of>("servicesOf", "A profile whose service catalogue applies if none lists this profile."),
       optional_field<Text, &D::chart>("chart", "The release of Camunda's Helm chart for which 'advise --helm' writes values."),
       optional_field<Sourced<Flag>, &D::has_region_failover>("regionFailover", "Whether 'advise' may propose two regions. Default: false."),
-      optional_field<Sourced<Text>, &D::three_zones_by>("threeZonesBy", "Who asks for three zones."),
+      optional_field<Sourced<Text>, &D::three_zones_by>("threeZonesBy", "Who recommends three zones."),
       optional_field<Sourced<List<Object<RecommendedSizeDocument>, 1>>, &D::sizes>("sizes", "The smallest machines that 'advise' proposes, by load."),
       optional_field<Sourced<Enum<clients::Way>>, &D::client_way>("clientWay", "The default of cluster.client.way. Default: gateway."),
       optional_field<Sourced<Name>, &D::client_library>("clientLibrary", "The default of cluster.client.library."),
       optional_field<Sourced<KeepAliveText>, &D::keep_alive>("keepAlive", "The default of cluster.client.keepAlive. Default: raft.clientTimeout."),
       optional_field<Sourced<Flag>, &D::resends>("resends", "Whether a server keeps its clients' commands during an election. Default: false."),
       optional_field<Sourced<Flag>, &D::allows_hard_disks>("hardDisks", "Whether its vendor allows the log on hard disks. Default: false."),
-      optional_field<Sourced<Flag>, &D::counts_bytes>("countsBytes", "Whether its throughput is said in bytes. Default: only with 'inSync'."),
+      optional_field<Sourced<Flag>, &D::counts_bytes>("countsBytes", "Whether its throughput is shown in bytes. Default: only with 'inSync'."),
       optional_field<Sourced<Flag>, &D::runs_raft>("runsRaft",
-                                                   "Whether 'nines fuzz' draws it as a Raft product. Default: true, or false with 'inSync'."),
+                                                   "Whether 'nines fuzz' includes it as a Raft product. Default: true, or false with 'inSync'."),
       optional_field<Sourced<Flag>, &D::truncates_damaged_log>(
           "truncatesDamagedLog",
           "Whether a replica keeps the rest of a damaged log. For Raft, true turns raft.matchMayFall on. Default: only with 'inSync'."),
       optional_field<Sourced<Enum<FullDiskReaction>>, &D::full_disk>(
           "fullDisk", "What a broker does when its disk is full. Default: rejects with footprint.freeForCommands, otherwise stops."),
-      optional_field<Sourced<Integer<0, 10>>, &D::state_fsyncs>(
-          "stateFsyncs", "If a member answers only what it has written and applied itself: the fsyncs of its state that applying waits for."),
-      optional_field<Object<MemberRulesDocument>, &D::members>("members", "How members come and go."),
-      optional_field<Text, &D::release>("release", "Its major and minor release, if the profile stands for one."),
+      optional_field<Sourced<Integer<0, 10>>, &D::state_fsyncs>("stateFsyncs",
+                                                                "The number of fsyncs of the state that applying an entry waits for. Set it if a "
+                                                                "member responds only after it has written and applied the entry itself."),
+      optional_field<Object<MemberRulesDocument>, &D::members>("members", "How members are added and removed."),
+      optional_field<Text, &D::release>("release", "Its major and minor release, if the profile describes a single one."),
       optional_field<Object<StepsDocument>, &D::steps>("steps", "The procedures for changes of a running cluster, for --policy safety."),
   };
   return all;
@@ -340,7 +355,7 @@ Product to_product(const std::optional<ProductDocument>& document, const Profile
   product.is_keep_alive_assumed = !document->keep_alive.given || document->keep_alive.source.starts_with("assumption");
   if (*document->has_fixed_timers) product.fixed_timers = {entry.profile.heartbeat, entry.profile.election_timeout};
   if (document->balances_every.given && entry.profile.rebalance == raft::Rebalance::none)
-    context.error(document->balances_every.place, "a leader balancer needs a way to move leaders: set raft.rebalance to transfer or step-down");
+    context.error(document->balances_every.place, "a leader balancer needs a way to move leaders. Set raft.rebalance to transfer or step-down");
   lay_sizes(document->sizes, product, context);
   return product;
 }

@@ -101,26 +101,30 @@ struct Table<SupportDocument> {
   static Fields<SupportDocument> fields() {
     using D = SupportDocument;
     static constexpr Field<D> all[]{
-        optional_field<Sourced<Integer<1, 1000>>, &D::regions>("regions", "The most regions that a cluster may span. Default: no limit."),
+        optional_field<Sourced<Integer<1, 1000>>, &D::regions>("regions",
+                                                               "The maximum number of regions that a cluster may span. Default: no limit."),
         optional_field<Sourced<Name>, &D::more_regions_from>("moreRegionsFrom", "The profile of the first release that supports more regions."),
         optional_field<Sourced<Flag>, &D::arm>("arm", "Whether brokers may run on Arm processors. Default: true."),
         optional_field<Sourced<Name>, &D::arm_from>("armFrom", "The profile of the first release that supports Arm processors."),
-        optional_field<Sourced<Rate>, &D::least_iops>("minIops", "The least IOPS of a broker's disk. Default: any."),
+        optional_field<Sourced<Rate>, &D::least_iops>("minIops", "The minimum IOPS of a broker's disk. Default: any."),
         optional_field<Sourced<List<Name>>, &D::storages>("storages", "The kinds of secondary storage of a cluster in one region."),
-        optional_field<Sourced<List<Name>>, &D::two_region_storages>("twoRegionStorages", "The same in two regions."),
-        optional_field<Sourced<List<Name>>, &D::more_region_storages>("moreRegionStorages", "The same in three regions or more."),
+        optional_field<Sourced<List<Name>>, &D::two_region_storages>("twoRegionStorages",
+                                                                     "The kinds of secondary storage of a cluster in two regions."),
+        optional_field<Sourced<List<Name>>, &D::more_region_storages>("moreRegionStorages",
+                                                                      "The kinds of secondary storage of a cluster in three or more regions."),
         optional_field<Sourced<Bytes>, &D::memory_per_replica>("memoryPerReplica", "The memory that a broker should have for each replica."),
         optional_field<Sourced<Integer<1, 1000>>, &D::round_trips>("minRoundTrips", "The shortest election timeout, in round trips. Default: any."),
         optional_field<Sourced<PositiveTime>, &D::most_round_trip>("maxRoundTrip", "The longest round trip between two replicas. Default: any."),
         optional_field<Sourced<Integer<1, 1000>>, &D::optimize_regions>("optimizeRegions",
-                                                                        "The most regions of a cluster with Optimize. Default: any."),
+                                                                        "The maximum number of regions of a cluster with Optimize. Default: any."),
         optional_field<Sourced<Integer<1, 15>>, &D::two_region_replicas>(
             "twoRegionReplicas",
             "The replication of a round-robin cluster in two regions, which then needs an even number of brokers. Default: any."),
         optional_field<Sourced<List<Name>>, &D::multi_region_platforms>("multiRegionPlatforms", "The platforms for several regions. Default: all."),
-        optional_field<Sourced<Text>, &D::hot_standby>("hotStandby", "What keeps a second cluster up to date. Default: nothing does."),
-        optional_field<Sourced<Text>, &D::hot_standby_note>("hotStandbyNote", "What users must know before they move to it."),
-        optional_field<Sourced<Bandwidth>, &D::worker_bytes_per_s>("hotStandbyWorker", "What one of its workers copies. Default: it has none."),
+        optional_field<Sourced<Text>, &D::hot_standby>("hotStandby", "The tool that keeps a standby cluster up to date. Default: none."),
+        optional_field<Sourced<Text>, &D::hot_standby_note>("hotStandbyNote", "What users must know before they fail over to the standby."),
+        optional_field<Sourced<Bandwidth>, &D::worker_bytes_per_s>("hotStandbyWorker",
+                                                                   "How much one worker of that tool can copy. Default: the tool has no workers."),
     };
     return all;
   }
@@ -132,10 +136,11 @@ struct Table<LargestTestsDocument> {
   static Fields<LargestTestsDocument> fields() {
     using D = LargestTestsDocument;
     static constexpr Field<D> all[]{
-        required<Sourced<Rate>, &D::total>("total", "The most appends that a published test has reached."),
-        optional_field<Sourced<Rate>, &D::per_broker>("perBroker", "The same, divided by the number of brokers."),
-        optional_field<Sourced<Rate>, &D::per_broker_without_exporting>("perBrokerWithoutExporting", "The same without a secondary storage."),
-        optional_field<Sourced<Bandwidth>, &D::bytes_per_s>("throughput", "The most bytes that a published test has reached."),
+        required<Sourced<Rate>, &D::total>("total", "The highest rate of appends in a published test."),
+        optional_field<Sourced<Rate>, &D::per_broker>("perBroker", "The highest rate of appends per broker in a published test."),
+        optional_field<Sourced<Rate>, &D::per_broker_without_exporting>("perBrokerWithoutExporting",
+                                                                        "The highest rate of appends per broker without a secondary storage."),
+        optional_field<Sourced<Bandwidth>, &D::bytes_per_s>("throughput", "The highest throughput in bytes in a published test."),
     };
     return all;
   }
@@ -152,19 +157,20 @@ struct Table<ProfileCatalogDocument> {
         required<Object<CatalogMetadata>, &D::metadata>("metadata", "Name, description and aliases."),
         optional_field<Name, &D::extends>("extends", "The profile whose values apply where this one gives none."),
         optional_field<List<Text>, &D::without>("without", "Keys of that profile that are not inherited."),
-        optional_field<Sourced<Enum<Groups>>, &D::groups>("groups", "one: the product is a single Raft group. many (default): it has partitions."),
-        optional_field<Object<ProductDocument>, &D::product>("product", "Its words, placement, limits and rules of sizing."),
+        optional_field<Sourced<Enum<Groups>>, &D::groups>(
+            "groups", "Whether the product is a single Raft group ('one') or has partitions ('many'). Default: many."),
+        optional_field<Object<ProductDocument>, &D::product>("product", "The product's terms, placement, limits and sizing rules."),
         required<SourcedRaft, &D::raft>("raft", "Timers and rules, each {value, source}."),
         optional_field<SourcedInSync, &D::in_sync>(
             "inSync", "Only if its partitions keep in-sync replicas, each {value, source}. 'raft' then describes the controllers."),
         required<SourcedService, &D::service>("service", "What an append costs, each {value, source}."),
-        required<Object<CitedFlow>, &D::flow>("flowControl", "Who is let in, each {value, source}."),
+        required<Object<CitedFlow>, &D::flow>("flowControl", "The limits on requests and writes, each {value, source}."),
         optional_field<SourcedStart, &D::start>("start", "What the start of a broker costs, each {value, source}. Default: it takes no time."),
         optional_field<Sourced<Flag>, &D::flushes_each_append>("flushesEachAppend",
                                                                "Whether a follower runs one fsync for each append. Default: false."),
         optional_field<Object<LargestTestsDocument>, &D::measured>("measured",
                                                                    "The largest published load tests, each {value, source}. Default: none."),
-        optional_field<SourcedFootprint, &D::footprint>("footprint", "What it needs of disks and memory, each {value, source}. Default: nothing."),
+        optional_field<SourcedFootprint, &D::footprint>("footprint", "The disk and memory requirements, each {value, source}. Default: nothing."),
         optional_field<Object<SupportDocument>, &D::support>("support", "What the vendor supports in production, each {value, source}."),
     };
     return all;

@@ -87,8 +87,8 @@ constexpr auto raft_fields(const char* fallback) {
       field<Wrap<Flag>, &D::heartbeat_only_when_idle>("heartbeatOnlyWhenIdle", fallback, "",
                                                       "The leader sends no heartbeat while an append is in flight."),
       field<Wrap<Flag>, &D::heartbeat_checks_log>("heartbeatChecksLog", fallback, "",
-                                                  "A heartbeat is an empty append: it names the entry before it, and a follower can reject it. If "
-                                                  "false, a heartbeat carries no log position."),
+                                                  "Whether a heartbeat is an empty append, which names the previous entry and which a "
+                                                  "follower can reject. If false, a heartbeat contains no log position."),
       field<Wrap<Timer>, &D::election_timeout>("electionTimeout", fallback, "",
                                                "The shortest time that a follower waits for its leader before it starts an election."),
       field<Wrap<Timer>, &D::election_timeout_max>("electionTimeoutMax", fallback, "", "The longest election timeout, if it is random."),
@@ -96,36 +96,40 @@ constexpr auto raft_fields(const char* fallback) {
           "timeoutLaw", fallback, "", "How the election timeout is drawn: always the same, uniformly from its range, or in whole ticks."),
       field<Wrap<Enum<raft::Redraw>>, &D::redraw>(
           "redraw", fallback, "",
-          "When a new election timeout is drawn: after each contact with the leader, in each term, or at the end of the last one."),
-      field<Wrap<Span>, &D::tick>("tick", fallback, "", "The length of the ticks in which a member counts time; 0: time is continuous."),
+          "When a new election timeout is drawn: after each contact with the leader, in each term, or when the previous timeout expires."),
+      field<Wrap<Span>, &D::tick>("tick", fallback, "", "The length of the ticks in which a member counts time. With 0, time is continuous."),
       field<Wrap<Flag>, &D::priority_election>("priorityElection", fallback, "",
                                                "Members of low priority wait for another election timeout before they become candidates."),
-      field<Wrap<Enum<raft::PreVote>>, &D::pre_vote>("preVote", fallback, "",
-                                                     "Whether a member asks the others before it starts a new term. log-only: they agree if its log "
-                                                     "is up to date. freshness: they also refuse while they hear a leader."),
-      field<Wrap<Span>, &D::pre_vote_timeout>("preVoteTimeout", fallback, "", "How long a pre-vote may take; 0: until the next election timeout."),
+      field<Wrap<Enum<raft::PreVote>>, &D::pre_vote>(
+          "preVote", fallback, "",
+          "Whether a member asks the others before it starts a new term. With 'log-only', they agree if its log is "
+          "up to date. With 'freshness', they also refuse as long as they hear from a leader."),
+      field<Wrap<Span>, &D::pre_vote_timeout>("preVoteTimeout", fallback, "",
+                                              "How long a pre-vote may take. With 0, it lasts until the next election timeout."),
       field<Wrap<Flag>, &D::leader_grants_pre_votes>("leaderGrantsPreVotes", fallback, "",
-                                                     "A leader, too, agrees to the pre-vote of a member whose log is up to date."),
+                                                     "Whether a leader also grants a pre-vote to a member whose log is up to date."),
       field<Wrap<Enum<raft::VoteLease>>, &D::vote_lease>("voteLease", fallback, "",
-                                                         "Whether a voter ignores requests for its vote while it hears a leader."),
+                                                         "Whether a voter ignores requests for its vote while it hears from a leader."),
       field<Wrap<Enum<raft::Trust>>, &D::trust>(
           "trust", fallback, "",
           "How long a voter considers its leader alive after the last contact: for electionTimeout, or until its own, randomly longer timeout."),
       field<Wrap<Flag>, &D::answers_stale_votes>("answersStaleVotes", fallback, "",
-                                                 "A member refuses the candidate of an older term. If false, it ignores the request."),
+                                                 "A member explicitly rejects a candidate from an older term. If false, it ignores the request."),
       field<Wrap<Flag>, &D::answers_stale_leaders>(
           "answersStaleLeaders", fallback, "",
-          "A member answers the leader of an older term with the current term. If false, it ignores the message."),
+          "A member replies to a leader from an older term with the current term. If false, it ignores the message."),
       field<Wrap<Span>, &D::check_quorum_window>("checkQuorumWindow", fallback, "",
-                                                 "A leader steps down if it has not heard from a quorum for this long; 0: never."),
-      field<Wrap<Span>, &D::check_quorum_interval>("checkQuorumInterval", fallback, "", "How often the leader checks this; 0: at each heartbeat."),
+                                                 "A leader steps down if it has not heard from a quorum for this long. 0 means never."),
+      field<Wrap<Span>, &D::check_quorum_interval>("checkQuorumInterval", fallback, "",
+                                                   "How often the leader checks that it has a quorum. With 0, it checks at each heartbeat."),
       field<Wrap<Span>, &D::vote_timeout_min>("voteTimeoutMin", fallback, "",
-                                              "The shortest time that a candidate waits for votes; 0: an election timeout."),
+                                              "The shortest time that a candidate waits for votes. With 0, it waits for one election timeout."),
       field<Wrap<Span>, &D::vote_timeout_max>("voteTimeoutMax", fallback, "", "The longest time that a candidate waits for votes."),
       field<Wrap<Integer<0, 1000>>, &D::vote_attempts>(
-          "voteAttempts", fallback, "", "How often in a row a member may be a candidate before it becomes a follower again; 0: no limit."),
-      field<Wrap<Flag>, &D::candidate_yields>("candidateYields", fallback, "",
-                                              "A candidate that a majority refused becomes a follower at once. If false, it waits for its timeout."),
+          "voteAttempts", fallback, "", "How often in a row a member may be a candidate before it becomes a follower again. 0 means no limit."),
+      field<Wrap<Flag>, &D::candidate_yields>(
+          "candidateYields", fallback, "",
+          "A candidate that is rejected by a majority becomes a follower at once. If false, it waits for its timeout."),
       field<Wrap<Integer<1, 100'000>>, &D::append_window>("appendWindow", fallback, "",
                                                           "The number of appends that may be in flight to each follower."),
       field<Wrap<Bytes>, &D::append_batch>("appendBatch", fallback, "", "The largest size of one append."),
@@ -137,11 +141,10 @@ constexpr auto raft_fields(const char* fallback) {
           "announceCommit", fallback, "",
           "The leader sends a new commit index at once. If false, it sends the index with the next append or heartbeat."),
       field<Wrap<Enum<raft::Replication>>, &D::replication>("replication", fallback, "",
-                                                            "push: the leader sends entries. pull: followers fetch them."),
-      field<Wrap<Flag>, &D::transfer_on_stop>("transferOnStop", fallback, "",
-                                              "A leader that is stopped in an orderly way first transfers its leadership."),
+                                                            "Whether the leader sends entries ('push') or the followers fetch them ('pull')."),
+      field<Wrap<Flag>, &D::transfer_on_stop>("transferOnStop", fallback, "", "A leader that is shut down gracefully first transfers its leadership."),
       field<Wrap<Span>, &D::transfer_timeout>("transferTimeout", fallback, "",
-                                              "When a transfer of leadership is abandoned; 0: after an election timeout."),
+                                              "The time after which a leadership transfer is abandoned. With 0, this is one election timeout."),
       field<Wrap<Enum<raft::Rebalance>>, &D::rebalance>(
           "rebalance", fallback, "",
           "How leadership returns to the preferred leaders: not at all, by an election after the leader steps down, or by a transfer."),
@@ -149,29 +152,33 @@ constexpr auto raft_fields(const char* fallback) {
           "membership", fallback, "", "How a group changes its members: not at all, one at a time, or through a joint configuration."),
       field<Wrap<Enum<raft::ConfigurationCounts>>, &D::configuration_counts>(
           "configurationCounts", fallback, "", "Whether a new configuration takes effect when it is appended to the log or when it is applied."),
-      field<Wrap<Span>, &D::snapshot_period>("snapshotPeriod", fallback, "", "The interval between snapshots; 0: see snapshotEntries."),
-      field<Wrap<Entries>, &D::snapshot_entries>("snapshotEntries", fallback, "", "The number of entries between snapshots; 0: see snapshotPeriod."),
+      field<Wrap<Span>, &D::snapshot_period>("snapshotPeriod", fallback, "",
+                                             "The interval between snapshots. With 0, snapshotEntries applies instead."),
+      field<Wrap<Entries>, &D::snapshot_entries>("snapshotEntries", fallback, "",
+                                                 "The number of entries between snapshots. With 0, snapshotPeriod applies instead."),
       field<Wrap<Entries>, &D::snapshot_keep>("snapshotKeep", fallback, "", "The number of entries before a snapshot that stay in the log."),
       field<Wrap<Entries>, &D::snapshot_prefer>(
           "snapshotPrefer", fallback, "",
-          "A follower that is this many entries behind the snapshot receives the snapshot instead of the entries; 0: never."),
+          "A follower that is this many entries behind the snapshot receives the snapshot instead of the entries. 0 means never."),
       field<Wrap<Flag>, &D::snapshot_on_demand>("snapshotOnDemand", fallback, "",
                                                 "The leader takes a new snapshot for a follower. If false, it sends the last one on its disk."),
       field<Wrap<Bytes>, &D::snapshot_chunk>("snapshotChunk", fallback, "",
-                                             "The size of the chunks in which a snapshot is sent, one at a time; 0: all at once."),
-      field<Wrap<Span>, &D::snapshot_timeout>("snapshotTimeout", fallback, "", "When a chunk without an answer is sent again; 0: never."),
+                                             "The size of the chunks in which a snapshot is sent, one at a time. With 0, it is sent in one piece."),
+      field<Wrap<Span>, &D::snapshot_timeout>("snapshotTimeout", fallback, "",
+                                              "The time after which an unacknowledged chunk is sent again. 0 means never."),
       field<Wrap<Enum<raft::Reads>>, &D::reads>(
           "reads", fallback, "",
           "How a leader makes sure that a read is up to date: by an entry in the log, by a round of heartbeats, or by a lease."),
-      field<Wrap<Span>, &D::lease>("lease", fallback, "",
-                                   "How long a leader may answer reads after a quorum has answered its heartbeat; 0: there is no lease."),
-      field<Wrap<Span>, &D::quiesce_after>("quiesceAfter", fallback, "", "A group without work for this long stops its heartbeats; 0: never."),
+      field<Wrap<Span>, &D::lease>(
+          "lease", fallback, "", "How long a leader may serve reads after a quorum has acknowledged its heartbeat. 0 means that there is no lease."),
+      field<Wrap<Span>, &D::quiesce_after>("quiesceAfter", fallback, "", "A group that is idle for this long stops its heartbeats. 0 means never."),
       field<Wrap<Flag>, &D::hung_disk_stops_heartbeats>(
           "hungDiskStopsHeartbeats", fallback, "",
           "Heartbeats come from the thread that waits for the disk. A leader with a hung disk is therefore replaced."),
-      field<Wrap<Span>, &D::leader_gone_after>("leaderGoneAfter", fallback, "",
-                                               "How long after the crash of a leader the others learn of it by gossip and start an election; 0: "
-                                               "there is no gossip. In groups that stop their heartbeats, only inactive members react."),
+      field<Wrap<Span>, &D::leader_gone_after>(
+          "leaderGoneAfter", fallback, "",
+          "How long after the crash of a leader the others learn of it by gossip and start an election. 0 means that "
+          "there is no gossip. In groups that stop their heartbeats, only inactive members react."),
       field<Wrap<Flag>, &D::follower_flush_before_ack>("followerFlushBeforeAck", fallback, "",
                                                        "A follower writes entries to disk before it acknowledges them."),
       field<Wrap<Flag>, &D::leader_flush_before_commit>(
@@ -182,33 +189,37 @@ constexpr auto raft_fields(const char* fallback) {
       field<Wrap<Enum<raft::AfterPause>>, &D::after_pause>("afterPause", fallback, "",
                                                            "What a process does first after a pause: run its expired timers, or read its messages."),
       field<Wrap<Enum<raft::Gateway>>, &D::gateway>("gateway", fallback, "",
-                                                    "embedded: every broker accepts requests. standalone: separate gateways do."),
+                                                    "Whether every broker accepts requests ('embedded') or separate gateways do ('standalone')."),
       field<Wrap<AnyTime>, &D::client_timeout>("clientTimeout", fallback, "",
-                                               "How long a client waits for the answer to a request that was lost with its leader."),
+                                               "How long a client waits for a response if the leader fails during the request."),
       field<Wrap<AnyTime>, &D::services_start>("servicesStart", fallback, "",
-                                               "The time from the first commit of a new leader until it answers requests."),
+                                               "The time from the first commit of a new leader until it serves requests."),
       field<Wrap<Span>, &D::link_heartbeat>("linkHeartbeat", fallback, "",
-                                            "Entries have a connection of their own, and each connection carries a heartbeat at this interval; 0: "
-                                            "there is one connection without its own heartbeat."),
+                                            "The heartbeat interval of each connection, in a product that sends entries over a separate "
+                                            "connection. With 0, there is only one connection, and it has no heartbeat of its own."),
       // A profile may leave out the following keys.
       field<Wrap<Span>, &D::detector_interval>("detectorInterval", "", "",
-                                               "How often a node's failure detector is polled. The election timeout begins at the first poll that "
-                                               "finds the leader silent; 0: at the last contact."),
-      field<Wrap<Span>, &D::detector_silence>("detectorSilence", "", "", "How long a node must be silent before the failure detector suspects it."),
-      field<Wrap<Span>, &D::short_wait_min>("shortWaitMin", "", "", "The shortest wait of a member that hurries to start an election."),
-      field<Wrap<Span>, &D::short_wait_max>("shortWaitMax", "", "", "The longest wait of a member that hurries."),
-      field<Wrap<Flag>, &D::hurries_after_close>(
-          "hurriesAfterClose", "", "",
-          "Followers hurry when the leader's process dies and its connections close. A node or zone that fails closes no connection."),
-      field<Wrap<Flag>, &D::hurries_after_start>("hurriesAfterStart", "", "", "A member hurries after its own start."),
-      field<Wrap<Enum<raft::AfterRefusal>>, &D::after_refusal>(
-          "afterRefusal", "", "",
-          "What a member does when it refuses a vote: nothing, restart its election timeout, or hurry if its own log is better."),
+                                               "How often a node's failure detector is polled. The election timeout begins at the first poll "
+                                               "that finds the leader unresponsive. With 0, it begins at the last contact."),
+      field<Wrap<Span>, &D::detector_silence>("detectorSilence", "", "",
+                                              "How long a node must be unresponsive before the failure detector suspects it."),
+      field<Wrap<Span>, &D::short_wait_min>(
+          "shortWaitMin", "", "",
+          "The minimum wait before an early election. A member that starts an early election does not wait for its election timeout."),
+      field<Wrap<Span>, &D::short_wait_max>("shortWaitMax", "", "", "The maximum wait before an early election."),
+      field<Wrap<Flag>, &D::hurries_after_close>("hurriesAfterClose", "", "",
+                                                 "Followers start an early election when the leader's process dies and its "
+                                                 "connections close. A node or zone that fails closes no connection."),
+      field<Wrap<Flag>, &D::hurries_after_start>("hurriesAfterStart", "", "", "A member starts an early election after it has started."),
+      field<Wrap<Enum<raft::AfterRefusal>>, &D::after_refusal>("afterRefusal", "", "",
+                                                               "What a member does when it refuses a vote: nothing, restart its election timeout, "
+                                                               "or start an early election if its own log is more up to date."),
       field<Wrap<Flag>, &D::stale_leader_resets_timer>("staleLeaderResetsTimer", "", "",
                                                        "A message from the leader of an older term restarts the election timeout too."),
-      field<Wrap<Timer>, &D::reconnect_after>("reconnectAfter", "", "",
-                                              "A connection that has been silent for this long is replaced; 15s if the profile does not say. After a "
-                                              "shorter cut, messages wait for TCP's next retransmission."),
+      field<Wrap<Timer>, &D::reconnect_after>(
+          "reconnectAfter", "", "",
+          "A connection is replaced if nothing has arrived on it for this long. After a shorter link failure, messages wait "
+          "for TCP's next retransmission. Default: from the profile, or 15s if the profile does not set it."),
   };
 }
 
@@ -228,20 +239,21 @@ struct Blame {
 // Reports timeouts that contradict each other.
 void check_waits(const RaftDocument& document, const raft::Profile& profile, const Blame& at, Context& context) {
   if (profile.heartbeat >= profile.election_timeout)
-    context.error(at(document.heartbeat), "the heartbeat must be shorter than the election timeout, or no leader lives");
+    context.error(at(document.heartbeat), "the heartbeat must be shorter than the election timeout, or followers would keep replacing their leader");
   if (profile.timeout_law != raft::TimeoutLaw::fixed && profile.election_timeout_max < profile.election_timeout)
     context.error(at(document.election_timeout_max), "electionTimeoutMax is below electionTimeout");
   if (profile.timeout_law == raft::TimeoutLaw::ticks) {
     if (profile.tick <= Duration{0})
-      context.error(at(document.tick), "the law 'ticks' needs a tick");
+      context.error(at(document.tick), "'timeoutLaw: ticks' requires a 'tick' above 0");
     else if (profile.election_timeout % profile.tick != Duration{0})
-      context.error(at(document.election_timeout), "the law 'ticks' needs an election timeout of whole ticks");
+      context.error(at(document.election_timeout), "'timeoutLaw: ticks' requires an election timeout that is a whole number of ticks");
   }
   if (profile.timeout_law == raft::TimeoutLaw::fixed && !profile.priority_election && (document.timeout_law.given || document.priority_election.given))
     context.warning(at(document.priority_election, document.timeout_law),
-                    "a fixed wait without priorities: all time out at once; Zeebe without them waits for a random time, 'timeoutLaw: uniform'");
+                    "with a fixed timeout and no priorities, all members time out at once. Without "
+                    "priorities, Zeebe uses a random timeout ('timeoutLaw: uniform')");
   if (profile.vote_timeout_max < profile.vote_timeout_min) context.error(at(document.vote_timeout_max), "voteTimeoutMax is below voteTimeoutMin");
-  if (profile.append_batch_bytes < 1) context.error(at(document.append_batch), "an append carries at least one byte");
+  if (profile.append_batch_bytes < 1) context.error(at(document.append_batch), "appendBatch must be at least one byte");
 }
 
 // Reports rules of models/raft/detection.cpp that lack a value or contradict others.
@@ -250,9 +262,8 @@ void check_detection(const RaftDocument& document, const raft::Profile& profile,
   if (wait.max < wait.min) context.error(at(document.short_wait_max, document.short_wait_min), "shortWaitMax is below shortWaitMin");
   const bool hurries = wait.after_close || wait.after_start || profile.after_refusal == raft::AfterRefusal::hurries;
   if (hurries && wait.max == wait.min)
-    context.error(
-        at(document.short_wait_max, document.hurries_after_close, document.hurries_after_start, document.after_refusal),
-        "members that hurry need a random wait, or they split the vote: give shortWaitMin and a larger shortWaitMax, such as 100ms and 600ms");
+    context.error(at(document.short_wait_max, document.hurries_after_close, document.hurries_after_start, document.after_refusal),
+                  "early elections need a random wait to avoid split votes. Give shortWaitMin and a larger shortWaitMax, such as 100ms and 600ms");
   const bool has_plain_timer = profile.tick == Duration{0} && profile.replication == raft::Replication::push && profile.quiesce_after == Duration{0};
   if (profile.detector.interval > Duration{0} && !has_plain_timer)
     context.error(at(document.detector_interval, document.tick, document.replication, document.quiesce_after),
@@ -274,40 +285,41 @@ void check_rules(const RaftDocument& document, const raft::Profile& profile, con
   // This is an error only if the file gives `rebalance`: in Zeebe, leaders do not step down either when priorities are off (RaftPartition.java,
   // shouldStepDown).
   if (profile.rebalance == raft::Rebalance::step_down && document.rebalance.given && !profile.priority_election)
-    context.error(document.rebalance.place, "'rebalance: step-down' needs priorityElection, or the next leader is anybody");
+    context.error(document.rebalance.place, "'rebalance: step-down' needs priorityElection, or any member could become the next leader");
   if (profile.replication == raft::Replication::pull) {
     if (profile.reads != raft::Reads::log)
       context.error(at(document.reads, document.replication),
-                    "a follower that fetches confirms no heartbeat: 'replication: pull' needs 'reads: log'");
+                    "'replication: pull' needs 'reads: log', because followers that fetch do not acknowledge heartbeats");
     if (profile.quiesce_after > Duration{0})
       context.error(at(document.quiesce_after, document.replication),
-                    "a follower that fetches is never silent: 'replication: pull' needs 'quiesceAfter: 0'");
+                    "'replication: pull' needs 'quiesceAfter: 0', because followers never stop fetching");
   }
   const raft::Snapshots& snapshots = profile.snapshots;
   const bool taken = snapshots.period > Duration{0} || snapshots.entries > 0;
   if (snapshots.period > Duration{0} && snapshots.entries > 0)
     context.error(at(document.snapshot_entries, document.snapshot_period),
-                  "snapshots are taken by time or by entries: one of snapshotPeriod and snapshotEntries is 0");
+                  "snapshots are triggered either by time or by entries. Set snapshotPeriod or snapshotEntries to 0");
   if (snapshots.period > Duration{0} && snapshots.period < std::chrono::seconds{1})
-    context.error(at(document.snapshot_period), "a snapshot is taken once a second at most; 0 for none by time");
+    context.error(at(document.snapshot_period), "snapshotPeriod must be at least 1s, or 0 to turn periodic snapshots off");
   if (!taken && snapshots.prefer > 0)
     context.error(at(document.snapshot_prefer, document.snapshot_period, document.snapshot_entries),
-                  "snapshotPrefer needs snapshots: give snapshotPeriod or snapshotEntries, or set it to 0");
+                  "snapshotPrefer needs snapshots. Give snapshotPeriod or snapshotEntries, or set it to 0");
   if (profile.reads == raft::Reads::lease) {
     if (profile.lease <= Duration{0})
       context.error(at(document.lease, document.reads), "'reads: lease' needs a lease, such as " + number_text(seconds(longest_lease(profile)) / 2) + 's');
     else if (profile.lease > longest_lease(profile))
       context.error(at(document.lease, document.election_timeout, document.tick, document.reads),
-                    "a lease ends before any voter may forget the leader: after " + number_text(seconds(longest_lease(profile))) +
-                        "s here, the election timeout less " + (profile.tick > Duration{0} ? "a tick" : "what clocks drift"));
+                    "the lease must end before any voter can forget the leader. Here the limit is " + number_text(seconds(longest_lease(profile))) +
+                        "s, which is the election timeout minus " + (profile.tick > Duration{0} ? "a tick" : "the clock drift"));
     if (profile.vote_lease != raft::VoteLease::ignore)
-      context.error(at(document.reads, document.vote_lease, document.lease), "'reads: lease' needs 'voteLease: ignore', or voters do not keep to it");
+      context.error(at(document.reads, document.vote_lease, document.lease),
+                    "'reads: lease' needs 'voteLease: ignore', or voters would not respect the lease");
   } else if (profile.lease > Duration{0}) {
-    context.error(at(document.lease, document.reads), "a lease needs 'reads: lease'; nothing else reads it");
+    context.error(at(document.lease, document.reads), "'lease' applies only with 'reads: lease'");
   }
   if (profile.quiesce_after > Duration{0} && profile.leader_gone_after <= Duration{0})
     context.error(at(document.quiesce_after, document.leader_gone_after),
-                  "a silent group does not miss its leader: quiesceAfter needs leaderGoneAfter");
+                  "quiesceAfter needs leaderGoneAfter, because a group without heartbeats cannot detect a dead leader");
 }
 
 }  // namespace

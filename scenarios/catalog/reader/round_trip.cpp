@@ -13,8 +13,8 @@ RoundTrip to_round_trip(const RoundTripDocument& document, Context& context) {
   trip.bandwidth_bytes_per_s = document.bandwidth.ok ? *document.bandwidth : 0;
   if (trip.p99 < trip.p50) context.error(document.p99.place, "p99 is below p50");
   if (trip.max < trip.p99) context.error(document.max.place, "max is below p99");
-  if (trip.p99 > trip.p50 && trip.p50 <= Duration{10}) context.error(document.p50.place, "a round trip that scatters has a median of more than 10ns");
-  if (trip.loss > 0.5) context.error(document.loss.place, "more than half of the packets lost is no link; use a fault with the effect cut");
+  if (trip.p99 > trip.p50 && trip.p50 <= Duration{10}) context.error(document.p50.place, "if p99 is above p50, p50 must be more than 10ns");
+  if (trip.loss > 0.5) context.error(document.loss.place, "the loss must be at most 50 %. For a broken link, use a fault with the effect cut");
   return trip;
 }
 

@@ -24,20 +24,21 @@ constexpr auto service_fields(const char* fallback) {
                                         "The CPU time of one entry in the processing thread of its partition, on a core of speed 1."),
       field<Wrap<Cost>, &D::leader>("leader", fallback, "", "The CPU time of the leader outside the processing thread."),
       field<Wrap<Cost>, &D::leader_batch>("leaderBatch", fallback, "", "The CPU time of the leader for each batch that it writes, whatever its size."),
-      field<Wrap<Cost>, &D::linger>("linger", "", "", "How long the leader gathers entries, from the first of a batch on, before it writes them."),
+      field<Wrap<Cost>, &D::linger>("linger", "", "", "How long the leader collects entries before it writes a batch, counted from the first entry."),
       field<Wrap<Cost>, &D::follower>("follower", fallback, "", "The CPU time of each follower."),
       field<Wrap<Cost>, &D::follower_batch>("followerBatch", fallback, "", "The CPU time of each follower for each batch that it receives."),
       field<Wrap<Real<0, 250>>, &D::per_follower>(
           "perFollower", "", "",
-          "The share by which each further follower raises the leader's CPU time, from three replicas on; fewer replicas lower it. It is 0 if "
-          "only processing or leader is given."),
+          "How much each additional follower increases the leader's CPU time, relative to a group with three replicas. "
+          "Fewer replicas reduce the time. The value is 0 if only 'processing' or 'leader' is given."),
       field<Wrap<Cost>, &D::gateway>("gateway", fallback, "", "The CPU time of the broker or gateway that accepts the request."),
       field<Wrap<Cost>, &D::exporter>("exporter", fallback, "", "The CPU time of the leader for exporting. It does not count if nothing is exported."),
-      field<Wrap<Real<0, 1'000'000>>, &D::exported>(
-          "exported", fallback, "",
-          "The records of an entry that wait for the exporter; 0: nothing is exported. With processInstances, the default follows from the load."),
+      field<Wrap<Real<0, 1'000'000>>, &D::exported>("exported", fallback, "",
+                                                    "The number of records per entry that are exported. With 0, nothing is exported. "
+                                                    "With processInstances, the default is derived from the load."),
       field<Wrap<Cost>, &D::storage>("storage", "", "",
-                                     "The CPU time of Elasticsearch or OpenSearch for one exported record and one replica of it; 0: no limit."),
+                                     "The CPU time of Elasticsearch or OpenSearch for one exported record and one "
+                                     "replica of it. With 0, the storage is never a bottleneck."),
       field<Wrap<Cost>, &D::optimize>("optimize", "", "", "The CPU time that Optimize adds in the secondary storage for one exported record."),
       field<Wrap<Real<0, 100'000>>, &D::idle_cores>("idleCores", fallback, "", "The number of cores of speed 1 that a broker uses without load."),
       field<Wrap<Real<10, 1000>>, &D::cpu_share>("cpuShare", fallback, "", "The share of the CPU that a plan may use."),

@@ -23,7 +23,7 @@ bool read_needs(const Node& list, std::vector<Need>& out, Context& context, int 
 
 bool read_need(const Node& node, Need& out, Context& context, int depth) {
   out.place = node.place;
-  if (depth > deepest_services) return context.error(node.place, "nested more deeply than anybody needs");
+  if (depth > deepest_services) return context.error(node.place, "this condition is nested too deeply");
   if (node.kind == Node::Kind::scalar) return Name::read(node, out.name, context);
   if (node.kind == Node::Kind::list) {
     if (!read_needs(node, out.parts, context, depth)) return false;
@@ -38,11 +38,11 @@ bool read_need(const Node& node, Need& out, Context& context, int depth) {
   }
   if (const Node* least = node.find("atLeast")) {
     const Node* of = node.find("of");
-    if (of == nullptr) return context.error(node.place, "'of' is missing: of which components");
+    if (of == nullptr) return context.error(node.place, "'of' is missing. It must list the components that 'atLeast' counts");
     if (!check_map(node, {"atLeast", "of"}, context) || !read_needs(*of, out.parts, context, depth)) return false;
     if (!Integer<1, 1000>::read(*least, out.at_least, context)) return false;
     return static_cast<std::size_t>(out.at_least) <= out.parts.size() ||
-           context.error(least->place, "at least " + std::to_string(out.at_least) + " of " + std::to_string(out.parts.size()));
+           context.error(least->place, "'atLeast' is " + std::to_string(out.at_least) + ", but 'of' lists only " + std::to_string(out.parts.size()));
   }
   const Node* component = node.find("component");
   if (component == nullptr) return context.error(node.place, "expected {any: [...]}, {atLeast: 2, of: [...]} or {component, after}");
@@ -73,8 +73,8 @@ std::string NeedText::schema(Definitions& definitions) {
 
 Fields<RequestsDocument> Table<RequestsDocument>::fields() {
   static constexpr Field<RequestsDocument> all[]{
-      optional_field<Real<0, 1'024'000>, &RequestsDocument::cpu>("cpu", "In cores: 0.5."),
-      optional_field<Bytes, &RequestsDocument::memory>("memory", "Such as 2Gi."),
+      optional_field<Real<0, 1'024'000>, &RequestsDocument::cpu>("cpu", "The CPU in cores, such as 0.5."),
+      optional_field<Bytes, &RequestsDocument::memory>("memory", "The memory, such as 2Gi."),
   };
   return all;
 }
@@ -90,11 +90,10 @@ struct Table<ComponentEntry> {
   static Fields<ComponentEntry> fields() {
     using E = ComponentEntry;
     static constexpr Field<E> all[]{
-        required<Enum<Runs>, &E::runs>(
-            "runs", "Where the component runs: in the processes of the brokers, in processes of its own, or as an external service."),
+        required<Enum<Runs>, &E::runs>("runs", "Where the component runs: inside the brokers, in its own processes, or as an external service."),
         field<Integer<1, 1000>, &E::replicas>("replicas", "1", "one process", "The number of processes, unless the scenario gives another one."),
         field<Enum<Enough>, &E::needed>("needed", "one", "each of them can serve all users", "How many of the processes must run."),
-        field<Flag, &E::single>("single", "false", "it may have replicas", "Only one process may be active. A scenario with more is refused."),
+        field<Flag, &E::single>("single", "false", "it may have replicas", "Only one process may be active. A scenario with more is rejected."),
         field<Flag, &E::stateless>("stateless", "false", "it has data of its own",
                                    "The component has no data of its own, so that a platform can restart it on another node."),
         field<Flag, &E::management>("management", "false", "it is a cluster's", "The component belongs to the management cluster."),
@@ -102,8 +101,8 @@ struct Table<ComponentEntry> {
         optional_field<NeedText, &E::needs>("needs", "The components that this one needs to work."),
         optional_field<List<Sited<Name>, 1>, &E::start_needs>("startNeeds", "A restarted process is not ready until these components work."),
         optional_field<Flag, &E::stops_in_updates>("stopsInUpdates", "An update stops each process for as long as a broker. Default: false."),
-        optional_field<Name, &E::managed_as>("managedAs",
-                                             "The component of the management cluster that can replace this one. Default: the one of the same name."),
+        optional_field<Name, &E::managed_as>(
+            "managedAs", "The component of the management cluster that can replace this one. Default: the component with the same name."),
         optional_field<Object<RequestsDocument>, &E::requests>("requests", "What each pod requests on Kubernetes. Default: nothing."),
         required<Text, &E::loss>("loss", "What users notice when the component is lost, in one sentence."),
         required<Text, &E::source>("source", "The source of these values, or the word 'assumption'."),
@@ -175,7 +174,8 @@ ServiceCatalog to_services(const ServicesDocument& document, Context& context) {
   std::vector<services::Component> graph;
   for (const auto& entry : document.components) {
     if (entry.needs.ok) check_names(*entry.needs, known, context);
-    if (*entry.single && *entry.replicas > 1) context.error(entry.replicas.place, "'" + *entry.name + "' is single");
+    if (*entry.single && *entry.replicas > 1)
+      context.error(entry.replicas.place, "'" + *entry.name + "' has 'single: true', so it cannot have more than one replica");
     catalog.components.push_back({.name = *entry.name,
                                   .runs = *entry.runs,
                                   .replicas = *entry.replicas,

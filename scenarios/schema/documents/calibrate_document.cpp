@@ -16,7 +16,7 @@ struct Table<CpuRowDocument> {
   static Fields<CpuRowDocument> fields() {
     static constexpr Field<CpuRowDocument> all[]{
         required<Rate, &CpuRowDocument::rate>(
-            "rate", "The commands that the whole cluster completed: process instances, or appends if the load is given in appends."),
+            "rate", "The rate of process instances that the whole cluster completed. If the load is given in appends, this is the rate of appends."),
         required<Real<1, 1'024'000>, &CpuRowDocument::cores>("cores", "The number of cores that each broker used at this rate."),
     };
     return all;
@@ -29,9 +29,10 @@ struct Table<LoopRowDocument> {
   static Fields<LoopRowDocument> fields() {
     static constexpr Field<LoopRowDocument> all[]{
         required<Integer<1, 1'000'000>, &LoopRowDocument::clients>(
-            "clients", "The number of clients. Each sends its next append after the answer to the last one."),
-        required<Rate, &LoopRowDocument::throughput>("throughput", "The appends of all clients that were answered."),
-        optional_field<Answer, &LoopRowDocument::latency>("latency", "The mean time until an append is answered. Default: clients / throughput."),
+            "clients", "The number of clients. Each sends its next append after the response to the previous one."),
+        required<Rate, &LoopRowDocument::throughput>("throughput", "The rate of completed appends, summed over all clients."),
+        optional_field<Answer, &LoopRowDocument::latency>(
+            "latency", "The mean time until a client gets the response to an append. Default: clients / throughput."),
     };
     return all;
   }
@@ -46,9 +47,9 @@ struct Table<LoopDocument> {
             "rows", "Measurements of one Raft group with different numbers of clients. One row must have one client."),
         optional_field<Integer<1, 15>, &LoopDocument::replicas>("replicas",
                                                                 "The number of replicas of the measured group. Default: the cluster's replication."),
-        required<Way, &LoopDocument::rtt>("rtt", "The round-trip time between the measured replicas; 0 if they run on one machine."),
-        required<Way, &LoopDocument::flush>("flush", "Mean of an fsync of the measured disks; 0 where nothing waits for one."),
-        optional_field<Bytes, &LoopDocument::value>("value", "The size of an append. Default: the one of the load."),
+        required<Way, &LoopDocument::rtt>("rtt", "The round-trip time between the measured replicas. Use 0 if they run on one machine."),
+        required<Way, &LoopDocument::flush>("flush", "The mean fsync time of the measured disks. Use 0 if nothing waits for an fsync."),
+        optional_field<Bytes, &LoopDocument::value>("value", "The size of an append. Default: the size given in the load."),
     };
     return all;
   }
@@ -59,9 +60,10 @@ struct Table<CalibrationDocument> {
   static const char* name() { return "calibrate"; }
   static Fields<CalibrationDocument> fields() {
     static constexpr Field<CalibrationDocument> all[]{
-        optional_field<List<Object<CpuRowDocument>, 2>, &CalibrationDocument::cpu>("cpu", "The busy cores of a broker at several rates."),
+        optional_field<List<Object<CpuRowDocument>, 2>, &CalibrationDocument::cpu>("cpu",
+                                                                                   "A broker's CPU usage in cores, measured at several rates."),
         optional_field<Object<LoopDocument>, &CalibrationDocument::closed_loop>(
-            "closedLoop", "The throughput with several numbers of clients, each of which waits for its answer."),
+            "closedLoop", "The throughput measured with different numbers of clients. Each client waits for a response before it sends again."),
         optional_field<Integer<1, 2000>, &CalibrationDocument::brokers>(
             "brokers", "Only with cpu: the number of brokers of the measured cluster. Default: as in this cluster."),
         optional_field<Integer<1, 15>, &CalibrationDocument::replication>(
@@ -81,9 +83,9 @@ bool CalibrationText::read(const Node& node, CalibrationDocument& out, Context& 
   if (!Object<CalibrationDocument>::read(node, out, context)) return false;
   if (out.cpu.given == out.closed_loop.given) return context.error(node.place, std::string("expected ") + expected);
   if (out.cpu.given) return true;
-  if (out.brokers.given) return context.error(out.brokers.place, "brokers belongs to cpu; with closedLoop it is replicas");
-  if (out.replication.given) return context.error(out.replication.place, "replication belongs to cpu; with closedLoop it is replicas");
-  if (out.exporting.given) return context.error(out.exporting.place, "exporting belongs to cpu");
+  if (out.brokers.given) return context.error(out.brokers.place, "'brokers' applies only to cpu. With closedLoop, use 'replicas'");
+  if (out.replication.given) return context.error(out.replication.place, "'replication' applies only to cpu. With closedLoop, use 'replicas'");
+  if (out.exporting.given) return context.error(out.exporting.place, "'exporting' applies only to cpu");
   return true;
 }
 

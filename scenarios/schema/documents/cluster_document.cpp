@@ -26,7 +26,7 @@ struct Table<FixedReplicaDocument> {
   static const char* name() { return "fixedReplica"; }
   static Fields<FixedReplicaDocument> fields() {
     static constexpr Field<FixedReplicaDocument> all[]{
-        required<Integer<0, 1999>, &FixedReplicaDocument::broker>("broker", "The number of the broker; the first is 0."),
+        required<Integer<0, 1999>, &FixedReplicaDocument::broker>("broker", "The number of the broker, starting at 0."),
         required<Integer<1, 1'000'000>, &FixedReplicaDocument::priority>(
             "priority", "The election priority. The replica with the highest priority is the preferred leader."),
     };
@@ -39,9 +39,9 @@ struct Table<FixedPartitionDocument> {
   static const char* name() { return "fixedPartition"; }
   static Fields<FixedPartitionDocument> fields() {
     static constexpr Field<FixedPartitionDocument> all[]{
-        required<Integer<1, 20'000>, &FixedPartitionDocument::partition>("partition", "The number of the partition; the first is 1."),
+        required<Integer<1, 20'000>, &FixedPartitionDocument::partition>("partition", "The number of the partition, starting at 1."),
         required<List<Object<FixedReplicaDocument>, 1>, &FixedPartitionDocument::replicas>(
-            "replicas", "The brokers of the partition, as many as the replication factor."),
+            "replicas", "The brokers that hold the partition. List one for each replica."),
     };
     return all;
   }
@@ -52,12 +52,12 @@ struct Table<ZoneShareDocument> {
   static const char* name() { return "zoneShare"; }
   static Fields<ZoneShareDocument> fields() {
     static constexpr Field<ZoneShareDocument> all[]{
-        required<PlaceName, &ZoneShareDocument::zone>("zone", "A zone, or a region for all of its zones."),
+        required<PlaceName, &ZoneShareDocument::zone>("zone", "A zone, or a region to mean all of its zones."),
         required<Integer<1, 15>, &ZoneShareDocument::replicas>("replicas", "The number of replicas of each partition in this zone."),
         required<Integer<1, 1'000'000>, &ZoneShareDocument::priority>(
             "priority",
-            "The zone with the highest priority gets the preferred leaders. If several have it, Zeebe takes the first "
-            "one; if all zones have it, Zeebe uses round robin and ignores `replicas`. Other products share the leaders."),
+            "The zone with the highest priority gets the preferred leaders. If several zones tie, Zeebe uses the first one. If all "
+            "zones tie, Zeebe uses round robin and ignores `replicas`. Other products spread the leaders over the tied zones."),
     };
     return all;
   }
@@ -146,19 +146,21 @@ struct Table<HistoryDocument> {
     using Count = Real<0, 1'000'000'000'000'000>;
     static constexpr Field<D> all[]{
         optional_field<RetentionText, &D::retention>("retention",
-                                                     "How long finished process instances are kept. With unlimited, the size is not known, and the "
-                                                     "disks must hold at least one day. Default: 30days."),
-        optional_field<KeptTime, &D::optimize_retention>("optimizeRetention",
-                                                         "The same in Optimize. Default: 'retention' if it is given, else 180days."),
-        optional_field<Count, &D::per_day>("instancesPerDay", "The process instances of a usual day. Default: the load in its busy hours."),
-        optional_field<Count, &D::running>("running", "The process instances that run at the same time. Default: 0."),
-        optional_field<Bytes, &D::size>("size", "The measured size of one copy. Default: it follows from the keys above and the process."),
-        optional_field<Bytes, &D::disk>("disk",
-                                        "The disk of each node of the storage. Default: that of its node pool, or of costs.secondaryStorage."),
+                                                     "How long finished process instances are kept. With 'unlimited', the size is unknown, "
+                                                     "and the disks must hold at least one day of history. Default: 30days."),
+        optional_field<KeptTime, &D::optimize_retention>(
+            "optimizeRetention", "How long Optimize keeps finished process instances. Default: 'retention' if it is given, otherwise 180days."),
+        optional_field<Count, &D::per_day>("instancesPerDay",
+                                           "The number of process instances on a typical day. Default: the load multiplied by the busy hours."),
+        optional_field<Count, &D::running>("running", "The number of process instances that are running at the same time. Default: 0."),
+        optional_field<Bytes, &D::size>("size",
+                                        "The measured size of one copy of the history. Default: computed from the keys above and from the process."),
+        optional_field<Bytes, &D::disk>(
+            "disk", "The disk of each storage node. Default: the disk of its node pool, or the one under costs.secondaryStorage."),
         optional_field<Bandwidth, &D::copy_rate>(
             "restoreRate",
-            "How fast each node restores or backs up. Default: 40MiB/s as in Elasticsearch, or 125MiB/s for a relational database (assumption), "
-            "and at most the rate of its disk."),
+            "How fast each node restores or backs up data. Default: 40MiB/s as in Elasticsearch, or 125MiB/s for "
+            "a relational database (assumption), but never more than the disk's throughput."),
     };
     return all;
   }
@@ -170,35 +172,41 @@ struct Table<LoadDocument> {
   static Fields<LoadDocument> fields() {
     static constexpr Field<LoadDocument> all[]{
         optional_field<LoadRate, &LoadDocument::stated_instances>("processInstances",
-                                                                  "The process instances that clients start in the whole cluster."),
+                                                                  "The rate at which clients start process instances in the whole cluster."),
         optional_field<Bytes, &LoadDocument::payload>("payload",
                                                       "Only with processInstances: the size of the variables of one instance. Default: 0.5KiB."),
         optional_field<Real<1000, 100'000'000>, &LoadDocument::records>(
-            "recordsPerInstance", "Only with processInstances: the log records of one instance. Default: 36, and 13 for each task."),
+            "recordsPerInstance", "Only with processInstances: the number of log records per instance. Default: 36, plus 13 per task."),
         optional_field<Real<1000, 10'000'000>, &LoadDocument::appends_each>(
             "appendsPerInstance",
-            "Only with processInstances: the entries of the Raft log for one instance; each holds one or more records. Default: 3, and 3 for each "
-            "task."),
+            "Only with processInstances: the number of Raft log entries per instance. Each "
+            "entry holds one or more records. Default: 3, plus 3 per task."),
         optional_field<Real<0, 1'000'000>, &LoadDocument::tasks>("tasksPerInstance",
-                                                                 "Only with processInstances: the number of tasks of one instance. Default: 1."),
-        optional_field<LoadRate, &LoadDocument::stated_appends>("appends", "The entries that clients append to the Raft logs of the whole cluster."),
-        optional_field<Bandwidth, &LoadDocument::throughput>("throughput", "In place of appends: the bytes that clients write to the whole cluster."),
+                                                                 "Only with processInstances: the number of tasks per instance. Default: 1."),
+        optional_field<LoadRate, &LoadDocument::stated_appends>("appends",
+                                                                "The rate at which clients append entries to the Raft logs of the whole cluster."),
+        optional_field<Bandwidth, &LoadDocument::throughput>(
+            "throughput", "The rate at which clients write bytes to the whole cluster. Use it instead of 'appends'."),
         optional_field<Bytes, &LoadDocument::size>(
-            "size", "Only with appends or throughput: the size of one entry. Default: 1KiB, or for Kafka a producer's batch of 16KiB."),
-        optional_field<Real<0, 1'000'000>, &LoadDocument::consumer_groups>("consumerGroups",
-                                                                           "Only for Kafka: how often each entry is read. Default: 1."),
+            "size", "Only with appends or throughput: the size of one entry. Default: 1KiB, or 16KiB for Kafka (one producer batch)."),
+        optional_field<Real<0, 1'000'000>, &LoadDocument::consumer_groups>(
+            "consumerGroups", "Only for Kafka: the number of consumer groups that read each entry. Default: 1."),
         optional_field<LoadRate, &LoadDocument::stated_rate>(
-            "rate", "What --load sets if there is no load: processInstances for Camunda, otherwise appends."),
+            "rate", "The key that --load sets if the scenario has no load. It means processInstances for Camunda, and appends for other products."),
         optional_field<PeakRate, &LoadDocument::peak>(
-            "peak", "The highest rate of instances, tasks, appends or bytes. The cluster must sustain it while everything runs."),
-        optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>(
-            "busyHours", "The hours of a day in which the load arrives. A load per day, week, month or year is divided among them. Default: 24."),
-        optional_field<Real<1000, 366'000>, &LoadDocument::working_days>(
-            "workingDays", "The days of a year on which it arrives. A load per week, month or year is divided among them. Default: all."),
+            "peak", "The peak rate of instances, tasks, appends or bytes. The cluster must sustain it while all brokers are healthy."),
+        optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>("busyHours",
+                                                                    "The number of hours per day in which the load arrives. A load per day, "
+                                                                    "week, month or year is spread over these hours. Default: 24."),
+        optional_field<Real<1000, 366'000>, &LoadDocument::working_days>("workingDays",
+                                                                         "The number of days per year on which the load arrives. A load per week, "
+                                                                         "month or year is spread over these days. Default: every day."),
         optional_field<LoadRate, &LoadDocument::assumed>(
-            "assumed", "The rate that an import has made up. While the load has this rate, it rules no design out: answers state limits instead."),
+            "assumed",
+            "The placeholder rate that an import assumed. As long as the load equals this rate, no design "
+            "is rejected as too small. The results show each design's limit instead."),
         optional_field<CalibrationText, &LoadDocument::calibrate>("calibrate",
-                                                                  "Measurements of a real cluster, from which the cost of a command is fitted."),
+                                                                  "Measurements from a real cluster, which are used to fit the cost of a command."),
     };
     return all;
   }
@@ -230,7 +238,7 @@ struct PlacementText {
 // Gives `rate` the unit that the other keys of the load imply. False if they imply none.
 bool name_rate(LoadDocument& load, Context& context) {
   if (load.process_instances.given || load.appends.given)
-    context.warning(load.rate.place, "'rate' has no effect next to processInstances or appends");
+    context.warning(load.rate.place, "'rate' has no effect if processInstances or appends is given");
   else if (load.payload.given || load.records.given || load.tasks.given || load.appends_each.given)
     load.process_instances = load.rate;
   else if (load.size.given)
@@ -243,7 +251,7 @@ bool read_throughput(LoadDocument& load, Context& context) {
   const bool has_rate = load.process_instances.given || load.appends.given || load.rate.given;
   if (has_rate || load.payload.given || load.records.given || load.tasks.given || load.appends_each.given)
     return context.error(load.throughput.place,
-                         "'throughput' takes the place of a rate; write only {throughput: 10MiB/s, size: 16KiB}, or use --set load=10MiB/s");
+                         "'throughput' cannot be combined with a rate. Write only {throughput: 10MiB/s, size: 16KiB}, or use --set load=10MiB/s");
   load.kind = Load::Kind::appends;
   return true;
 }
@@ -257,18 +265,21 @@ struct LoadText {
       out.process_instances = busy_rate(out.stated_instances, out);
       out.appends = busy_rate(out.stated_appends, out);
       out.rate = busy_rate(out.stated_rate, out);
-      if (out.stated_appends->counts_tasks) return context.error(out.appends.place, "tasks belong to processInstances");
+      if (out.stated_appends->counts_tasks) return context.error(out.appends.place, "a load in tasks can be given only under processInstances");
       if (out.throughput.given) return read_throughput(out, context);
       if (out.rate.given && !name_rate(out, context)) return true;
       if (out.process_instances.given == out.appends.given) return context.error(node.place, std::string("expected ") + expected);
       const bool is_instances = out.process_instances.given;
-      if (is_instances && out.size.given) return context.error(out.size.place, "size belongs to appends; with processInstances it is payload");
-      if (!is_instances && out.payload.given) return context.error(out.payload.place, "payload belongs to processInstances; with appends it is size");
-      if (!is_instances && out.records.given) return context.error(out.records.place, "recordsPerInstance belongs to processInstances");
-      if (!is_instances && out.tasks.given) return context.error(out.tasks.place, "tasksPerInstance belongs to processInstances");
-      if (!is_instances && out.appends_each.given) return context.error(out.appends_each.place, "appendsPerInstance belongs to processInstances");
+      if (is_instances && out.size.given)
+        return context.error(out.size.place, "'size' applies only to appends. With processInstances, use 'payload'");
+      if (!is_instances && out.payload.given)
+        return context.error(out.payload.place, "'payload' applies only to processInstances. With appends, use 'size'");
+      if (!is_instances && out.records.given) return context.error(out.records.place, "recordsPerInstance applies only to processInstances");
+      if (!is_instances && out.tasks.given) return context.error(out.tasks.place, "tasksPerInstance applies only to processInstances");
+      if (!is_instances && out.appends_each.given)
+        return context.error(out.appends_each.place, "appendsPerInstance applies only to processInstances");
       if (out.appends_each.given && out.records.given && *out.appends_each > *out.records)
-        return context.error(out.appends_each.place, "more appends than records; each append holds at least one");
+        return context.error(out.appends_each.place, "there cannot be more appends than records, because each append holds at least one record");
       out.kind = is_instances ? Load::Kind::process_instances : Load::Kind::appends;
       return true;
     }
@@ -301,17 +312,20 @@ struct Table<TopicDocument> {
   static Fields<TopicDocument> fields() {
     using D = TopicDocument;
     static constexpr Field<D> all[]{
-        required<Text, &D::name>("name", "Its name. Only consumers need the topic `__consumer_offsets`."),
-        required<Integer<1, 20'000>, &D::partitions>("partitions", "Its partitions. They share its load evenly."),
-        optional_field<Bandwidth, &D::throughput>("throughput",
-                                                  "Its part of the cluster's load. Default: the rest is split evenly over the partitions."),
-        optional_field<Integer<1, 15>, &D::replication>("replication", "Its replicas. Default: the cluster's."),
-        optional_field<Integer<1, 15>, &D::min_replicas>("minReplicas", "Its min.insync.replicas. Default: that of 'inSync'."),
-        optional_field<Flag, &D::unclean_election>("uncleanElection", "Whether a replica that is behind may lead. Default: as in 'inSync'."),
-        optional_field<AnyTime, &D::retention>("retention", "How long it keeps records. Default: as in 'footprint'."),
-        optional_field<Bytes, &D::retention_bytes>("retentionBytes", "The most that each partition keeps. Default: as in 'inSync'."),
-        optional_field<Flag, &D::is_tiered>("tiered", "Whether closed segments are copied to an object storage. Default: as in 'inSync'."),
-        optional_field<Time<0, 10 * count_ns(year)>, &D::local_retention>("localRetention", "How long the disks keep them. Default: as in 'inSync'."),
+        required<Text, &D::name>("name", "The name of the topic. Only consumers need the topic `__consumer_offsets`."),
+        required<Integer<1, 20'000>, &D::partitions>("partitions", "The number of partitions. The topic's load is spread evenly over them."),
+        optional_field<Bandwidth, &D::throughput>(
+            "throughput", "The topic's part of the cluster's load. Default: the remaining load is spread evenly over the partitions."),
+        optional_field<Integer<1, 15>, &D::replication>("replication", "The replication factor of the topic. Default: the same as the cluster."),
+        optional_field<Integer<1, 15>, &D::min_replicas>("minReplicas", "The topic's min.insync.replicas. Default: as in 'inSync'."),
+        optional_field<Flag, &D::unclean_election>("uncleanElection",
+                                                   "Whether an out-of-sync replica may become the leader. Default: as in 'inSync'."),
+        optional_field<AnyTime, &D::retention>("retention", "How long the topic keeps records. Default: as in 'footprint'."),
+        optional_field<Bytes, &D::retention_bytes>("retentionBytes",
+                                                   "The maximum amount of data that each partition keeps. Default: as in 'inSync'."),
+        optional_field<Flag, &D::is_tiered>("tiered", "Whether closed segments are copied to object storage. Default: as in 'inSync'."),
+        optional_field<Time<0, 10 * count_ns(year)>, &D::local_retention>("localRetention",
+                                                                          "How long the local disks keep tiered segments. Default: as in 'inSync'."),
     };
     return all;
   }
@@ -322,9 +336,10 @@ struct Table<ControllersDocument> {
   static const char* name() { return "controllers"; }
   static Fields<ControllersDocument> fields() {
     static constexpr Field<ControllersDocument> all[]{
-        optional_field<Integer<1, 15>, &ControllersDocument::count>("count", "The voters of their Raft group. Default: 3, or 1 on fewer brokers."),
+        optional_field<Integer<1, 15>, &ControllersDocument::count>(
+            "count", "The number of controllers that vote. Default: 3, or 1 if there are fewer than 3 brokers."),
         optional_field<Name, &ControllersDocument::node_pool>(
-            "nodePool", "The node pool on which they run as processes of their own. Default: the first brokers are also the controllers."),
+            "nodePool", "The node pool for dedicated controllers. Default: the first brokers are also the controllers."),
     };
     return all;
   }
@@ -338,14 +353,19 @@ struct Table<ViaDocument> {
   static Fields<ViaDocument> fields() {
     static constexpr Field<ViaDocument> all[]{
         optional_field<Enum<clients::Via::Kind>, &ViaDocument::kind>(
-            "kind", "Nothing, a Kubernetes Service, a proxy, or an address that fails over between regions. Default: what the library needs."),
+            "kind",
+            "What clients connect through: nothing, a Kubernetes Service, a proxy, or an address that "
+            "fails over between regions. Default: whatever the client library needs."),
         optional_field<ClientTime, &ViaDocument::removes_after>(
-            "removesAfter", "When a silent server gets no more new connections. Default: 50s, or 11s for a proxy."),
-        optional_field<Flag, &ViaDocument::closes_connections>("closesConnections", "Whether its open connections are closed then. Default: false."),
-        optional_field<Flag, &ViaDocument::finds_frozen>(
-            "findsFrozen", "Whether the health check needs an answer of the process, not only of its kernel. Default: true, but not for a proxy."),
-        optional_field<ClientTime, &ViaDocument::fails_over_after>(
-            "failsOverAfter", "When the address leads out of a lost region, with caches of DNS. Default: 150s in several regions."),
+            "removesAfter", "The time until an unresponsive server stops receiving new connections. Default: 50s, or 11s for a proxy."),
+        optional_field<Flag, &ViaDocument::closes_connections>("closesConnections",
+                                                               "Whether open connections are closed when a server is removed. Default: false."),
+        optional_field<Flag, &ViaDocument::finds_frozen>("findsFrozen",
+                                                         "Whether the health check detects a frozen process. A check that only the "
+                                                         "kernel answers does not. Default: true, or false for a proxy."),
+        optional_field<ClientTime, &ViaDocument::fails_over_after>("failsOverAfter",
+                                                                   "The time until the address stops pointing to a lost region, including DNS "
+                                                                   "caching. Default: 150s for a cluster in several regions."),
     };
     return all;
   }
@@ -357,28 +377,32 @@ struct Table<ClientDocument> {
   static Fields<ClientDocument> fields() {
     static constexpr Field<ClientDocument> all[]{
         optional_field<PositiveTime, &ClientDocument::timeout>(
-            "timeout", "How long a client waits for the answer to a request that was lost with its leader. Default: the profile's."),
+            "timeout", "How long a client waits for a response if the leader fails during the request. Default: from the profile."),
         optional_field<AnyTime, &ClientDocument::round_trip>("roundTrip",
                                                              "The round-trip time between a client and its gateway, plus all delays that do not "
                                                              "depend on the load. Default: the round-trip time within a zone."),
         optional_field<Enum<clients::Way>, &ClientDocument::way>(
-            "way", "How clients reach a leader: through a gateway, through any member, or straight. Default: the product's."),
-        optional_field<Name, &ClientDocument::library>("library", "The client library, such as nats-go. Default: the product's usual one."),
+            "way", "How clients reach a leader: through a gateway, through any member, or directly. Default: depends on the product."),
+        optional_field<Name, &ClientDocument::library>("library", "The client library, such as nats-go. Default: the usual library for the product."),
         optional_field<NamedValues<ClientTime>, &ClientDocument::options>(
-            "options", "Its timers by their own names, such as {PingInterval: 20s}. Default: the library's."),
-        optional_field<Object<ViaDocument>, &ClientDocument::via>("via", "What lies between clients and servers."),
+            "options", "The library's timers under their original names, such as {PingInterval: 20s}. Default: the library's defaults."),
+        optional_field<Object<ViaDocument>, &ClientDocument::via>("via", "The load balancer or proxy between clients and servers."),
         optional_field<Time<1'000'000, 3'600'000'000'000>, &ClientDocument::request_every>(
-            "requestEvery", "For a library with a pool: the time between two requests on one connection. Default: 1s."),
+            "requestEvery", "For a library with a connection pool: the time between two requests on one connection. Default: 1s."),
         optional_field<Integer<-1, 1'000'000>, &ClientDocument::max_reconnects>(
             "maxReconnects",
-            "For a library that gives up: how often it dials each server before it closes for good, or -1 for no limit. Default: the library's."),
+            "How often the client tries to reconnect to each server before it gives up permanently, or -1 for no "
+            "limit. It applies only to libraries that give up. Default: the library's default."),
         optional_field<ClientTime, &ClientDocument::restart_after>(
-            "restartAfter", "The time from the return of the servers until an application whose client gave up has been restarted. Default: 15min."),
-        optional_field<KeepAliveText, &ClientDocument::keep_alive>("keepAlive",
-                                                                   "How long clients stay with a server that is dead, frozen or cut off: a time, or "
-                                                                   "{min, max}. It replaces the library's timers. Default: the product's."),
+            "restartAfter",
+            "How long it takes to restart an application whose client gave up, counted from when the servers are back. Default: 15min."),
+        optional_field<KeepAliveText, &ClientDocument::keep_alive>(
+            "keepAlive",
+            "How long clients stay connected to a dead, frozen or unreachable server. Give a duration or "
+            "{min, max}. This overrides the library's timers. Default: depends on the product."),
         optional_field<LifetimeText, &ClientDocument::token_lifetime>(
-            "tokenLifetime", "How long a token of the identity provider lasts, or off if commands carry none. Default: 300s, as in Keycloak."),
+            "tokenLifetime",
+            "How long a token from the identity provider is valid, or 'off' if commands need no token. Default: 300s, as in Keycloak."),
     };
     return all;
   }
@@ -389,12 +413,11 @@ struct Table<ResourcesDocument> {
   static const char* name() { return "resources"; }
   static Fields<ResourcesDocument> fields() {
     static constexpr Field<ResourcesDocument> all[]{
-        optional_field<Real<10, 1'024'000>, &ResourcesDocument::cpu>("cpu",
-                                                                     "The CPU limit of each process in cores, as in Kubernetes: 1.5. Default: none."),
+        optional_field<Real<10, 1'024'000>, &ResourcesDocument::cpu>("cpu", "The CPU limit of each process in cores, such as 1.5. Default: none."),
         optional_field<Bytes, &ResourcesDocument::memory>("memory", "The memory limit of each process. Default: its share of the machine's memory."),
-        optional_field<Bytes, &ResourcesDocument::heap>("heap", "The largest Java heap of each process, as -Xmx sets it. It must be below 'memory'."),
+        optional_field<Bytes, &ResourcesDocument::heap>("heap", "The maximum Java heap of each process (-Xmx). It must be below 'memory'."),
         optional_field<Object<RequestsDocument>, &ResourcesDocument::requests>(
-            "requests", "What each process needs of its node. Default on Kubernetes: as in Camunda's Helm chart, and at most the limits."),
+            "requests", "The resource requests of each process. On Kubernetes, they default to those of Camunda's Helm chart, capped at the limits."),
     };
     return all;
   }
@@ -432,13 +455,15 @@ struct Table<WriterDocument> {
         optional_field<Text, &D::zone>(
             "zone", "The zone of the writer, such as eu-central-1/a. Default: the first zone of the brokers with the highest priority."),
         optional_field<By, &D::zone_failover>(
-            "zoneFailover", "Who promotes a standby if that zone is lost. Default: auto, or as regionFailover if the region has one zone."),
-        optional_field<ClientTime, &D::zone_failover_takes>(
-            "zoneFailoverTakes", "The time until that standby accepts writes, without the wait for working hours. Default: 90s, or 15min by hand."),
+            "zoneFailover",
+            "Who promotes a standby if that zone is lost. Default: auto, or the value of regionFailover if the region has only one zone."),
+        optional_field<ClientTime, &D::zone_failover_takes>("zoneFailoverTakes",
+                                                            "The time until the promoted standby accepts writes, excluding any wait for "
+                                                            "working hours. Default: 90s, or 15min for a manual failover."),
         optional_field<By, &D::region_failover>("regionFailover", "Who promotes a standby if the writer's region is lost. Default: by-hand."),
-        optional_field<ClientTime, &D::region_failover_takes>(
-            "regionFailoverTakes",
-            "The time until that standby accepts writes, without the wait for working hours. Default: 3min, or 15min by hand."),
+        optional_field<ClientTime, &D::region_failover_takes>("regionFailoverTakes",
+                                                              "The time until the promoted standby accepts writes, excluding any wait for "
+                                                              "working hours. Default: 3min, or 15min for a manual failover."),
     };
     return all;
   }
@@ -450,28 +475,30 @@ struct Table<ComponentDocument> {
   static Fields<ComponentDocument> fields() {
     static constexpr Field<ComponentDocument> all[]{
         optional_field<Name, &ComponentDocument::kind>("kind",
-                                                       "The product that provides the component: elasticsearch, opensearch, postgresql. Of the "
-                                                       "secondary storage, it sets how fast records are taken."),
+                                                       "The product that provides the component, such as elasticsearch, opensearch or postgresql. "
+                                                       "For the secondary storage, it determines how fast records are ingested."),
         optional_field<Integer<1, 1000>, &ComponentDocument::replicas>("replicas",
                                                                        "The number of processes. Default: the number in the service catalogue."),
-        optional_field<Name, &ComponentDocument::node_pool>("nodePool", "The node pool of the processes. Default: the one of the brokers."),
+        optional_field<Name, &ComponentDocument::node_pool>("nodePool", "The node pool of the processes. Default: the brokers' pool."),
         optional_field<Enum<ComponentRuns>, &ComponentDocument::runs>(
             "runs",
-            "Where the component runs: in the processes of the brokers, in processes of its own, as an external service, or in the management "
-            "cluster. Default: as in the service catalogue."),
+            "Where the component runs: inside the brokers, in its own processes, as an external "
+            "service, or in the management cluster. Default: as in the service catalogue."),
         optional_field<Object<ResourcesDocument>, &ComponentDocument::resources>(
             "resources",
-            "What each process requests and, for the secondary storage, the CPU that it may use. By default, that is a whole machine in a node "
-            "pool without brokers; otherwise its size is assumed, in proportion to the brokers."),
-        optional_field<Rate, &ComponentDocument::capacity>(
-            "capacity", "Only for the secondary storage: the records that it takes, such as 12000/s. Default: it follows from its CPU and disks."),
+            "The resource requests of each process. For the secondary storage, this also sets the CPU "
+            "that it may use. By default, the storage uses whole machines if its node pool has no "
+            "brokers. Otherwise its size is assumed to be proportional to the brokers."),
+        optional_field<Rate, &ComponentDocument::capacity>("capacity",
+                                                           "Only for the secondary storage: the number of records that it can ingest, "
+                                                           "such as 12000/s. Default: computed from its CPU and disks."),
         optional_field<Flag, &ComponentDocument::persistent>(
             "persistent", "Only for the secondary storage: whether its data are on volumes that outlive its pods. Default: true."),
         optional_field<Flag, &ComponentDocument::inbound>("inbound", "Only for Connectors: whether inbound connectors run. Default: true."),
         optional_field<Object<WriterDocument>, &ComponentDocument::writer>(
             "writer",
-            "Only for an external service: where it accepts writes, and how it fails over. A database of a cluster in several regions has a writer "
-            "even without this key."),
+            "Only for an external service: where it accepts writes, and how it fails over. In a "
+            "multi-region cluster, a database has a writer even without this key."),
     };
     return all;
   }
@@ -504,11 +531,11 @@ struct Components {
       {"gateway", "The gateways that accept requests of clients."},
       {"console", "Console, for the management of clusters."},
       {"webModeler", "Web Modeler, in which processes are designed."},
-      {"identityProvider", "The identity provider that checks log-ins."},
+      {"identityProvider", "The identity provider that checks logins."},
       {"database", "The database of the identity provider."},
       {"importer", "The process that imports exported records for Operate and Tasklist."},
       {"optimizeImporter", "The process that imports exported records for Optimize."},
-      {"managementIdentity", "Management Identity, for log-ins to Console, Web Modeler and Optimize."},
+      {"managementIdentity", "Management Identity, for logins to Console, Web Modeler and Optimize."},
       {"managementProvider", "The identity provider of the management cluster."},
       {"managementDatabase", "The database of the management cluster."},
   };
@@ -537,10 +564,10 @@ struct Table<SelfHealingDocument> {
   static const char* name() { return "selfHealing"; }
   static Fields<SelfHealingDocument> fields() {
     static constexpr Field<SelfHealingDocument> all[]{
-        optional_field<HealingTime, &SelfHealingDocument::after>("after",
-                                                                 "How long a broker is away before the product acts. Default: the profile's."),
-        optional_field<Integer<1, 15>, &SelfHealingDocument::least_voters>("minQuorum",
-                                                                           "No voter is removed below this number. Default: the profile's."),
+        optional_field<HealingTime, &SelfHealingDocument::after>(
+            "after", "How long a broker must be down before the product acts. Default: from the profile."),
+        optional_field<Integer<1, 15>, &SelfHealingDocument::least_voters>(
+            "minQuorum", "The product never reduces the number of voters below this value. Default: from the profile."),
     };
     return all;
   }
@@ -548,68 +575,77 @@ struct Table<SelfHealingDocument> {
 
 Fields<ClusterDocument> Table<ClusterDocument>::fields() {
   static constexpr Field<ClusterDocument> all[]{
-      required<Name, &ClusterDocument::profile>(
-          "profile",
-          "The product and version, which determine timers, rules and costs of a command: zeebe-8.9, etcd-3.5. 'nines list profiles' shows all."),
+      required<Name, &ClusterDocument::profile>("profile",
+                                                "The product and version, such as zeebe-8.9 or etcd-3.5. The profile sets the timers, the "
+                                                "rules and the cost of a command. 'nines list profiles' shows all profiles."),
       optional_field<List<Sited<Name>, 1, Single::allowed>, &ClusterDocument::node_pool>(
           "nodePool", "The node pool or pools of the brokers. Default: the only pool of the scenario."),
       required<Integer<1, 2000>, &ClusterDocument::brokers>("brokers", "The number of brokers, also called members, servers or nodes."),
       field<Integer<1, 20'000>, &ClusterDocument::partitions>("partitions", "1", "one Raft group, as in etcd",
                                                               "The number of Raft groups: partitions, streams or quorum queues."),
-      required<Integer<1, 15>, &ClusterDocument::replication>("replication", "Replicas of each partition that vote."),
-      optional_field<Integer<0, 14>, &ClusterDocument::learners>(
-          "learners",
-          "Further replicas of each partition without a vote, also called non-voters or observers. They run on some of 'brokers'. Default: 0."),
+      required<Integer<1, 15>, &ClusterDocument::replication>("replication",
+                                                              "The replication factor, which is the number of voting replicas of each partition."),
+      optional_field<Integer<0, 14>, &ClusterDocument::learners>("learners",
+                                                                 "The number of additional non-voting replicas of each partition, also called "
+                                                                 "observers. Their brokers are included in 'brokers'. Default: 0."),
       optional_field<Enum<Promotion>, &ClusterDocument::promotion>(
           "promotion",
-          "Who gives a learner the vote of a broker that stays away. by-hand: people. redundancy-zones: the product, so that each zone has a voter. "
-          "Default: the profile's."),
+          "Who promotes a learner when a voting broker stays down. With 'by-hand', operators do it. With "
+          "'redundancy-zones', the product does it, so that each zone has a voter. Default: from the profile."),
       optional_field<Integer<0, 7>, &ClusterDocument::witnesses>(
-          "witness", "How many of the voting brokers never lead: those on the smallest machines, then those in the smallest site. Default: 0."),
+          "witness",
+          "The number of voting brokers that never become the leader. The brokers on the smallest "
+          "machines are chosen first, then those in the smallest site. Default: 0."),
       optional_field<OrOff<Object<SelfHealingDocument>>, &ClusterDocument::self_healing>(
           "selfHealing",
-          "Whether the product removes a broker that stays away, or makes its replicas again elsewhere; '{}' switches that on. Default: the "
-          "profile's."),
+          "Whether the product automatically removes a broker that stays down, or recreates its "
+          "replicas elsewhere. Write '{}' to turn this on. Default: from the profile."),
       field<Enum<Spread>, &ClusterDocument::spread>(
           "spread", "zone", "Camunda's reference architecture: three zones",
-          "zone: brokers with consecutive numbers run in different zones; on Kubernetes, they must be pinned for that. "
-          "scheduler: the zones get equal numbers of brokers in any order, as with a spread constraint; the figures are those of the median layout. "
-          "node: brokers run on different nodes, which may share a zone. none: all brokers run on one node."),
+          "How brokers are spread over zones and nodes. With 'zone', consecutively numbered brokers run in different zones, "
+          "which requires pinning them on Kubernetes. With 'scheduler', each zone gets the same number of brokers in any "
+          "order, as with a topology spread constraint. The results then describe the median layout. With 'node', brokers run "
+          "on different nodes, which may share a zone. With 'none', all brokers run on one node."),
       optional_field<PlacementText, &ClusterDocument::placement>(
           "placement",
-          "Which brokers hold the replicas of which partition. round-robin: those with consecutive numbers, as in Camunda. across-zones: as far "
-          "apart as possible, as with rack awareness. random: any, as in RabbitMQ; the figures are those of one such placement. Default: the "
-          "profile's."),
+          "How replicas are assigned to brokers. 'round-robin' uses consecutively numbered brokers, as Camunda does. "
+          "'across-zones' places replicas as far apart as possible, like rack awareness. 'random' picks any brokers, as "
+          "RabbitMQ does, and the results describe one such placement. Default: from the profile."),
       field<LoadText, &ClusterDocument::load>("load", "none", "no load was given",
                                               "What clients do: start process instances, append entries to the log, or nothing."),
       field<Bytes, &ClusterDocument::state>(
-          "state", "1GiB", "assumption; Camunda advises no more payload a partition (sizing-your-environment)",
-          "The size of the state of one partition. A broker opens it at each start, and receives it again after a long stop."),
-      optional_field<Object<StartDocument>, &ClusterDocument::start>("start", "How long a broker takes to start, and how long its probe allows."),
+          "state", "1GiB", "assumption; Camunda recommends at most this much payload per partition (sizing-your-environment)",
+          "The size of the state of one partition. A broker opens the state at each start, and has to fetch it again after a long outage."),
+      optional_field<Object<StartDocument>, &ClusterDocument::start>("start",
+                                                                     "How long a broker takes to start, and how much time its probe allows."),
       optional_field<Enum<Unseal>, &ClusterDocument::unseal>(
           "unseal",
-          "Who unseals a process that starts sealed, as Vault does. by-hand: people enter their keys, within operations.coverage. auto: a key "
-          "service does it at once. Default: by-hand."),
-      field<Enum<Compression>, &ClusterDocument::compression>(
-          "compression", "none", "Camunda's default: camunda.cluster.compression-algorithm",
-          "How brokers compress the log that they replicate. It lowers the traffic on the bill and on the network. Its CPU time is not modelled."),
+          "Who unseals a server that starts sealed, as Vault does. With 'by-hand', operators enter their keys during the "
+          "hours of operations.coverage. With 'auto', a key service unseals it immediately. Default: by-hand."),
+      field<Enum<Compression>, &ClusterDocument::compression>("compression", "none", "Camunda's default: camunda.cluster.compression-algorithm",
+                                                              "How brokers compress the log that they replicate. Compression reduces the "
+                                                              "network traffic and its cost. Its CPU time is not modelled."),
       optional_field<Real<1000, 100'000>, &ClusterDocument::compression_ratio>(
-          "compressionRatio", "The bytes of log for each byte that is sent. Default, an assumption: 3 for gzip and 2 for snappy."),
+          "compressionRatio", "The uncompressed size of the log divided by its compressed size. Default: 3 for gzip and 2 for snappy (assumption)."),
       optional_field<Object<ClientDocument>, &ClusterDocument::client>("client", "The behaviour of clients."),
       optional_field<Object<RaftDocument>, &ClusterDocument::raft>("raft", "Timers and rules of Raft that differ from the profile."),
       optional_field<Object<InSyncDocument>, &ClusterDocument::in_sync>(
           "inSync", "Only for Kafka: the rules of in-sync replicas that differ from the profile. 'raft' then describes the controllers."),
       optional_field<Object<ControllersDocument>, &ClusterDocument::controllers>("controllers", "Only for Kafka: its KRaft controllers."),
       optional_field<List<Object<TopicDocument>>, &ClusterDocument::topics>(
-          "topics", "Only for Kafka: topics with values of their own. If 'partitions' is above their sum, the others have the cluster's values."),
+          "topics",
+          "Only for Kafka: topics with their own settings. If 'partitions' is higher than the total "
+          "of these topics, the remaining partitions use the cluster's settings."),
       optional_field<Object<ServiceDocument>, &ClusterDocument::service>("service", "The costs of one log entry that differ from the profile."),
       optional_field<Object<ResourcesDocument>, &ClusterDocument::resources>("resources", "The resources that each broker may use."),
       optional_field<Object<FootprintDocument>, &ClusterDocument::footprint>("footprint", "Rules on disks and memory that differ from the profile."),
       optional_field<Object<HistoryDocument>, &ClusterDocument::history>(
-          "history", "What the secondary storage keeps. Its disks, backups and restores follow from that. Default: its size is not known."),
+          "history",
+          "How much history the secondary storage keeps. This determines the size of its disks and "
+          "backups, and the duration of a restore. Default: the size is unknown."),
       optional_field<Object<FlowDocument>, &ClusterDocument::flow>("flowControl", "Limits of requests and writes that differ from the profile."),
       optional_field<Components, &ClusterDocument::components>(
-          "components", "Components in addition to the brokers, such as the secondary storage. Default: answers are about the brokers only."),
+          "components", "The services besides the brokers, such as the secondary storage. Default: the results cover only the brokers."),
   };
   return all;
 }
@@ -622,7 +658,7 @@ Fields<ManagementDocument> Table<ManagementDocument>::fields() {
       optional_field<Components, &ManagementDocument::components>("components", "Components that differ from the service catalogue."),
       field<Choice<Identities>, &ManagementDocument::identity>(
           "identity", "bundled", "Camunda Helm chart 8.9",
-          "Who checks log-ins: the identity provider that Camunda installs, an external one, or nobody."),
+          "Who checks logins: the identity provider that Camunda installs, an external one, or nobody."),
   };
   return all;
 }

@@ -50,7 +50,7 @@ struct CatalogText {
 
 Fields<MetadataDocument> Table<MetadataDocument>::fields() {
   static constexpr Field<MetadataDocument> all[]{
-      required<Name, &MetadataDocument::name>("name", "The name of the scenario in answers and result files."),
+      required<Name, &MetadataDocument::name>("name", "The name of the scenario in the output and in result files."),
       optional_field<Text, &MetadataDocument::question>("question", "The question that the scenario answers."),
   };
   return all;
@@ -81,12 +81,12 @@ struct Table<SimulationDocument> {
         field<Real<1, 200'000>, &SimulationDocument::years>("years", "1", "availability is given per year",
                                                             "The simulated time of one replication, in years."),
         field<Integer<1, 10'000'000>, &SimulationDocument::replications>(
-            "replications", "1000", "a fault of once in 10 years then occurs about 100 times", "The number of independent replications."),
+            "replications", "1000", "a fault that happens once in 10 years then occurs about 100 times", "The number of independent replications."),
         field<Enum<Fidelity>, &SimulationDocument::fidelity>(
             "fidelity", "sleep", "same results as full, in less time",
-            "'sleep' skips the time in which nothing changes in a Raft group; 'full' simulates every heartbeat. Both give the same results."),
+            "'sleep' skips the time in which nothing changes in a Raft group. 'full' simulates every heartbeat. Both give the same results."),
         field<Seed, &SimulationDocument::seed>("seed", "1", "any number will do",
-                                               "The seed of all random numbers. The same seed gives the same answer."),
+                                               "The seed of all random numbers. The same seed gives the same result."),
     };
     return all;
   }
@@ -105,17 +105,18 @@ struct Table<Document> {
         optional_field<Object<ClusterDocument>, &Document::cluster>("cluster", "The cluster. Give either cluster or clusters."),
         optional_field<Named<Object<ClusterDocument>>, &Document::clusters>("clusters", "Several clusters, by name."),
         optional_field<Object<ManagementDocument>, &Document::management>("management", "The management cluster."),
-        optional_field<Object<OperationsDocument>, &Document::operations>("operations", "People, platform, backups and failover procedures."),
-        field<Object<CostsDocument>, &Document::costs>("costs", "{}", "", "Items of the bill that do not follow from the rest of the scenario."),
+        optional_field<Object<OperationsDocument>, &Document::operations>("operations",
+                                                                          "On-call hours, the platform, backups and failover procedures."),
+        field<Object<CostsDocument>, &Document::costs>("costs", "{}", "", "Cost items that cannot be derived from the rest of the scenario."),
         optional_field<FaultsText, &Document::faults>("faults", "Changes to the catalogue of failure modes, by name."),
-        optional_field<List<ScriptText>, &Document::script>("script", "Faults and changes of members that occur in every run at given times."),
+        optional_field<List<ScriptText>, &Document::script>("script", "Faults and membership changes that occur in every run at given times."),
         field<Object<SimulationDocument>, &Document::simulation>("simulation", "{}", "", "How much is simulated."),
         optional_field<Named<IncidentText>, &Document::incidents>("incidents", "Incidents for 'nines incident', by name."),
         optional_field<List<Sited<Text>, 1, Single::allowed>, &Document::expect>("expect",
                                                                                  "What the design must achieve, such as 'uptime.all >= 99.95%'."),
         optional_field<Object<SweepDocument>, &Document::sweep>("sweep", "The values that 'nines sweep' varies."),
         optional_field<List<Sited<Text>, 0>, &Document::unread>(
-            "unread", "The names of settings that may matter and that an import did not read. The verdict names them."),
+            "unread", "The names of settings that the import did not read, but that may matter. The verdict lists them."),
     };
     return all;
   }

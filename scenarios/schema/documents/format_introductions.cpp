@@ -26,22 +26,23 @@ cluster: {profile: camunda-8.9, brokers: 3, replication: 3, load: {processInstan
 ```
 
 Everything else is optional. `nines validate mine.yaml --explain` lists all values that a scenario uses, with the source
-of each. Unknown keys are errors, and so are the anchors, aliases, tags and merge keys of YAML. A scenario can also
+of each. Unknown keys are errors. YAML anchors, aliases, tags and merge keys are not supported. A scenario can also
 [take its cluster from your own files](#scenarios-on-your-own-files).
 
 `--set cluster.brokers=5` replaces a value on the command line. The path of a value consists of its keys. An element of a
 list is addressed by its `name`: `--set topology.regions.us-east-1.zones='[a, b]'`. `--region`, `--machine` and `--load`
 change these values wherever they occur, and so do the axes `region`, `machine` and `load` of a sweep.
 
-The [short names](sweep.md) of `--set` are also keys at the top level, such as `members: 5` or `rtt: 2ms`. In a cluster,
-`members` may replace `brokers`; in a product with one group, such as etcd, it replaces `replication` too.
+You can also use the [short names](sweep.md) of `--set` as top-level keys, such as `members: 5` or `rtt: 2ms`. In a
+cluster, you can write `members` instead of `brokers`. In a product with a single Raft group, such as etcd, `members`
+also sets `replication`.
 
 ## Kinds of values
 
 | value | examples |
 |---|---|
-| a duration | `250ms`, `2.5s`, `10min`, `4h 30m`, `3days`, `1year`. `30m` is refused: minutes or months? |
-| a rate | `100/s`, `4/month`, `0.15/year`. A year has 365.25 days, a month is a twelfth of it. |
+| a duration | `250ms`, `2.5s`, `10min`, `4h 30m`, `3days`, `1year`. `30m` is rejected, because it could mean minutes or months. |
+| a rate | `100/s`, `4/month`, `0.15/year`. A year has 365.25 days, and a month is a twelfth of a year. |
 | a size | `64Gi` or `64GiB` (1024³ bytes each), `32GB` (1000³ bytes each), `0.5KiB` |
 | a bandwidth | `125MB/s`, `10Gbit/s` |
 | a share | `15%` or `0.15` |
@@ -51,14 +52,15 @@ The [short names](sweep.md) of `--set` are also keys at the top level, such as `
 | a place | a region `us-east-1`, a zone `us-east-1/a`, all zones of a region `us-east-1/*`; in scripts also a broker `broker-0` or a node `brokers-0` |
 | a text | up to 2000 bytes. Put words such as `yes`, `off` and `1.10` into quotes. |
 
-A point is always a decimal point. Before exactly three digits, as in `20.000/s`, it causes a warning: in loads
-and amounts of money, and in other numbers that end in a zero. To avoid it, write `20000/s` or `1.2340/s`.
+A point is always read as a decimal point. In a value such as `20.000/s`, it could be meant as a thousands separator, so
+`nines` warns if exactly three digits follow it. This applies to loads, to amounts of money, and to other numbers that
+end in a zero. To avoid the warning, write `20000/s` or `1.2340/s`.
 )"},
     {"catalogs", R"(Catalogues hold the prices, network distances and failure modes that a scenario does not give. `nines list --full` shows
-their names, and [their README](../catalog/README.md) the sources. A value that ends in `.yaml` or `.yml` is the path
+their names, and [their README](../catalog/README.md) gives the sources. A value that ends in `.yaml` or `.yml` is the path
 of [a catalogue of your own](../catalog/README.md#your-own-catalogues), relative to the scenario.
 )"},
-    {"topology", R"(Regions contain zones, and zones may contain racks. Node pools are groups of equal machines.
+    {"topology", R"(Regions contain zones, and zones may contain racks. Node pools are groups of identical machines.
 
 ```yaml
 topology:
@@ -70,8 +72,8 @@ topology:
     brokers: {zones: us-east-1/*, nodes: 3, type: m6i.xlarge, disk: {type: gp3, size: 64Gi}}
 ```
 )"},
-    {"topology.nodePools", R"(A cluster can use several pools. Its brokers are then spread over all of their nodes; in each zone, the nodes of the first
-pool come first. A pool can have failure modes of its own, which change those of the scenario for its nodes:
+    {"topology.nodePools", R"(A cluster can use several pools. Its brokers are then spread over all of their nodes. In each zone, the nodes of the
+first pool are used first. A pool can override the scenario's failure modes for its own nodes:
 
 ```yaml
 topology:
@@ -87,9 +89,10 @@ topology:
 cluster: {nodePool: [steady, spot]}
 ```
 
-Answers name such a failure mode after its pool, `spot/node-loss`. `node-loss` is then that of the other pools.
+The output prefixes such a failure mode with its pool, as in `spot/node-loss`. Plain `node-loss` then refers to the other
+pools.
 )"},
-    {"cluster", R"(A scenario has one `cluster`, or several under `clusters`, each with a name. Metrics then begin with this name:
+    {"cluster", R"(A scenario has one `cluster`, or several under `clusters`, each with a name. Metric names then begin with the cluster's name, as in
 `orders.uptime.all`.
 )"},
     {"cluster.placement", R"(Without this key, the [product](products.md#placement) places the replicas by its own rule: `round-robin`,
@@ -119,10 +122,10 @@ cluster: {load: {processInstances: 100/s, payload: 0.5KiB}}
 cluster: {load: {appends: 10/s, size: 1KiB}}
 ```
 )"},
-    {"cluster.load.calibrate", R"(Measurements of your own cluster replace what the profile says about the cost of a command. Values under
+    {"cluster.load.calibrate", R"(Measurements of your own cluster replace the profile's estimate of the cost of a command. Values under
 `cluster.service` override both. `nines validate --explain` shows the fitted values and how well they fit.
 
-Give the busy cores of each broker at several rates:
+Give each broker's CPU usage in cores at several rates:
 
 ```yaml
 cluster:
@@ -131,9 +134,10 @@ cluster:
     calibrate: {cpu: [{rate: 150/s, cores: 1.25}, {rate: 180/s, cores: 1.33}, {rate: 240/s, cores: 1.78}]}
 ```
 
-Or, with `appends`, measure one Raft group whose clients each wait for an answer before they send the next append. One
-row must have one client; with three rows, the cost of a batch is fitted too. Each broker then counts as a machine with
-one core, and delays that do not depend on the load become `cluster.client.roundTrip`:
+If the load is given in `appends`, you can instead measure one Raft group with a closed-loop benchmark. In such a
+benchmark, each client waits for a response before it sends the next append. One row must have a single client. With
+three rows, `nines` also fits the cost of a batch. It then models each broker as a machine with one core, and puts all
+delays that do not depend on the load into `cluster.client.roundTrip`:
 
 ```yaml
 cluster:
@@ -146,9 +150,9 @@ cluster:
         rows: [{clients: 1, throughput: 583/s, latency: 1.6ms}, {clients: 1000, throughput: 44341/s}]
 ```
 )"},
-    {"cluster.raft", R"(These values override those of the profile. With a new `electionTimeout`, the timeouts that the product derives from it
-change in proportion. Reads are not simulated, so `reads` and `lease` change no figure. Snapshots are sent only to a member
-that [joins](members.md) or has lost data, and to one that was away while the leader took such a snapshot.
+    {"cluster.raft", R"(These values override those of the profile. If you change `electionTimeout`, the timeouts that the product
+derives from it change in proportion. Reads are not simulated, so `reads` and `lease` do not affect the results. A leader
+sends a snapshot only to a member that [joins](members.md), has lost data, or was down while the leader took a snapshot.
 
 ```yaml
 cluster: {raft: {electionTimeout: 5s}}
@@ -162,15 +166,15 @@ startup probe or, without one, the liveness probe.
 cluster: {state: 7GiB, start: {probe: 10min, open: 2GB/s}}
 ```
 )"},
-    {"cluster.service", R"(These costs of one entry of the Raft log override those of the profile. CPU times apply to a core of speed 1: one thread on an
-AWS m6i that is otherwise idle.
+    {"cluster.service", R"(These keys override the profile's costs of one Raft log entry. CPU times refer to a core of speed 1, which is one thread
+on an otherwise idle AWS m6i.
 
 ```yaml
 cluster: {service: {processing: 1ms}}
 ```
 )"},
-    {"cluster.footprint", R"(What the product needs of disks and memory. A design that breaks one of these rules still runs, and its answer begins with an
-alarm. Values that are not given are those of the profile.
+    {"cluster.footprint", R"(These keys describe the product's disk and memory requirements. A design that breaks one of these rules is still
+evaluated, but its result begins with an alarm. Missing values come from the profile.
 
 ```yaml
 cluster: {footprint: {retention: 6h, quota: 8GiB}}
@@ -182,9 +186,9 @@ cluster: {footprint: {retention: 6h, quota: 8GiB}}
 cluster: {flowControl: {requests: {aimd: {target: 100ms}}, writes: {limit: 4000/s}}}
 ```
 )"},
-    {"cluster.components", R"(With this section, even if it is empty, answers say how long users can start processes, see them in Operate or log in.
-[The service catalogue](../catalog/services) lists the components of each product. Without a component, those that need
-it are off as well.
+    {"cluster.components", R"(If this section is present, even if it is empty, the results show the availability of user-facing functions. Examples are
+starting a process, seeing it in Operate and logging in. [The service catalogue](../catalog/services) lists the
+components of each product. If you turn a component off, the components that depend on it are turned off too.
 
 ```yaml
 cluster:
@@ -202,64 +206,73 @@ cluster: {components: {identityProvider: {runs: management}}}
 management: {nodePool: brokers, manages: [cluster], identity: bundled}
 ```
 )"},
-    {"operations", R"(Who repairs the cluster, when, and by which procedures. [What fails, and who repairs it](failures.md) explains the choice.
+    {"operations", R"(This section describes who repairs the cluster, when they are on duty, and which procedures they follow.
+[What fails, and who repairs it](failures.md) explains the options.
 
 ```yaml
 operations: {coverage: 8x5, maxUnavailable: 1, rebalance: daily, downtimeCost: 5000 USD/h}
 ```
 )"},
-    {"operations.backup", R"(When a majority of the replicas of a partition has lost its disks, people restore the last backup: they stop all brokers of
-the cluster, wait until their machines run, and load the backup. Answers then contain `rto.backup` (the mean time
-until users can write again), `rto.backup.p95`, `rpo.backup` (the mean lost time) and `rpo.backup.max` (`every` plus
-`takes`). A cluster with `failover` is restored only if it cannot fail over.
+    {"operations.backup", R"(When a majority of a partition's replicas has lost its disks, operators restore the last backup. They stop all brokers of
+the cluster, wait until the machines are running, and load the backup. A cluster with `failover` is restored only if it
+cannot fail over.
+
+The results then contain `rto.backup`, which is the mean time until users can write again, and its percentile
+`rto.backup.p95`. `rpo.backup` is the mean period whose writes are lost, and `rpo.backup.max` is `every` plus `takes`.
 
 ```yaml
 operations: {backup: {every: 1h}}
 ```
 )"},
-    {"operations.standby", R"(When a region, or a zone with a quorum, is lost for good, people start the cluster in another region. `warm` and `hot`
-need neither new machines nor a download. The decision waits for the working hours of `coverage`.
+    {"operations.standby", R"(When a region, or a zone that holds a quorum, is lost permanently, operators start the cluster in another region. A `warm`
+or `hot` standby needs neither new machines nor a download. Operators decide only during the hours of `coverage`.
 
 ```yaml
 operations: {backup: {every: 1h}, standby: {kind: cold, decision: 30min}}
 ```
 )"},
-    {"operations.failover", R"(For clusters with brokers in two regions: when one region is lost and the quorum with it, people remove its brokers and
-continue in the other region. `rto.FAULT` is the mean time until users can write again, including faults that end
-before people have acted. `rto.FAULT.p95` is its 95th percentile, and `rpo.FAULT` the mean lost time.
+    {"operations.failover", R"(This section applies to clusters with brokers in two regions. When losing one region breaks the quorum, operators remove
+that region's brokers and continue in the other region. `rto.FAULT` is the mean time until users can write again. It
+includes faults that end before the operators have acted. `rto.FAULT.p95` is its 95th percentile, and `rpo.FAULT` is the
+mean period whose writes are lost.
 
 ```yaml
 operations: {failover: {decision: 10min}}
 ```
 )"},
-    {"operations.lastReplica", R"(When a majority of the replicas of a partition has lost its disks and every partition still has a replica, people make
-the survivors the only voters. They need neither a backup nor new machines. `rto.last-replica` is the mean time until
-users can write again, and `rpo.last-replica` the latest work that a survivor may lack.
+    {"operations.lastReplica", R"(When a majority of a partition's replicas has lost its disks, operators can make the survivors the only voters. This
+works only if every partition still has a replica. It needs neither a backup nor new machines. `rto.last-replica` is the
+mean time until users can write again. `rpo.last-replica` is the period of recent writes that a survivor may be missing.
 
 ```yaml
 operations: {lastReplica: {decision: 1h}}
 ```
 )"},
-    {"operations.upgrades", R"(A rolling update restarts all brokers of a cluster, step by step. It takes the place of the failure mode
-`rolling-upgrade`, and keeps that name in answers. It does not wait for `maxUnavailable`, but its brokers count against
-it. A script starts one with `fault: rolling-upgrade` on a cluster; `for` is then how long each broker is stopped.
+    {"operations.upgrades", R"(A rolling update restarts all brokers of a cluster, step by step. It replaces the failure mode `rolling-upgrade`,
+and appears under that name in the results. The update itself ignores `maxUnavailable`, but the brokers that it stops
+count towards that limit. To start an update from a script, use `fault: rolling-upgrade` on a cluster. `for` then sets
+how long each broker is stopped.
 
 ```yaml
 operations: {upgrades: {every: 14days, by: zone, waitFor: caught-up}}
 incidents: {upgrade: [{at: 1min, fault: rolling-upgrade, on: cluster, for: 30s}]}
 ```
 )"},
-    {"operations.nodeReplacement", R"(These steps take the place of the duration of the failure mode `node-replacement`; its rate stays. In a script, `for`
-is then how long the zone of the dead node supplies no other node.
+    {"operations.nodeReplacement", R"(These steps replace the duration of the failure mode `node-replacement`. Its rate does not change. In a script, `for`
+then sets how long no replacement node is available in the dead node's zone.
 
 ```yaml
 operations: {nodeReplacement: {spareNodes: 1}}
 incidents: {dead-node: [{at: 1min, fault: node-replacement, on: brokers-0, for: 1s}]}
 ```
 )"},
-    {"costs", R"(The bill contains machines, disks, the replicated log, backups, a running standby and the managed control plane without
-this section. `purchase: spot` adds the failure mode `eviction` to those machines; `faults: {eviction: {rate: 6/year}}`
-changes it, and `eviction: off` removes it. Add what is missing:
+    {"costs", R"(Even without this section, the cost includes machines, disks, replication traffic, backups, a running standby and the
+managed control plane.
+
+`purchase: spot` adds the failure mode `eviction` to the spot machines. You can change it with
+`faults: {eviction: {rate: 6/year}}`, or remove it with `eviction: off`.
+
+Use this section to add the remaining costs:
 
 ```yaml
 catalogs: {prices: aws}
@@ -276,8 +289,8 @@ costs:
 ```
 )"},
     {"faults", R"(Each entry changes a failure mode of the catalogue, switches it off, or adds one. A new failure mode needs `scope`,
-`effect`, `rate` and `duration`; `availability` can replace the rate or the duration. Keys that an existing failure mode
-does not give keep the values of the catalogue.
+`effect`, `rate` and `duration`. You can give `availability` instead of the rate or the duration. If you change an existing
+failure mode, the keys that you omit keep their values from the catalogue.
 
 ```yaml
 faults:
@@ -291,23 +304,24 @@ The name `trace` is reserved: it [replays recorded faults](#faultstrace).
 | effect | what happens to the element |
 |---|---|
 | `stop` | its brokers crash and restart with the data that were on disk |
-| `planned-stop` | its brokers are stopped in an orderly way; leaders may transfer their leadership first |
-| `pause` | its processes stand still and continue with their memory intact |
+| `planned-stop` | its brokers are shut down gracefully, and leaders may transfer their leadership first |
+| `pause` | its processes freeze, and later resume with their memory intact |
 | `replace` | its brokers crash and restart with empty disks |
-| `stop-empty`, `planned-empty` | as `stop` and `planned-stop`, but its brokers restart without data; nothing else is destroyed. Stops get these effects by `disk.lifetime` |
+| `stop-empty`, `planned-empty` | like `stop` and `planned-stop`, but its brokers restart without data. Nothing else is destroyed. `disk.lifetime` decides which stops have these effects |
 | `corrupt` | its brokers crash, and the end of their logs cannot be read when they restart |
 | `cut` | no message passes between the element and the rest |
 | `cut-one-way` | it receives messages but cannot send any |
-| `cut-out` | its packets are lost; without TCP acknowledgements, nothing passes in the other direction either after 0.2 s |
-| `cut-clients` | brokers run on, but clients from outside cannot get in; random faults need `topology.clients: outside`. A single broker refuses all calls, and keeps the partitions that it leads |
-| `export-stop` | the cluster exports nothing, so its disks fill; the downtime has the cause `full-disk` |
+| `cut-out` | its outgoing packets are lost. After 0.2 s, incoming traffic stalls too, because TCP acknowledgements are missing |
+| `cut-clients` | the brokers keep running, but outside clients cannot reach them. Random faults with this effect need `topology.clients: outside`. If the fault hits a single broker, that broker refuses all calls but remains the leader of its partitions |
+| `export-stop` | the cluster exports nothing, so its disks fill up. The downtime is reported under the cause `full-disk` |
 | `slow`, `lossy` | messages take longer (`extraDelay`), or packets are lost (`loss`) |
-| `slow-disk`, `hung-disk` | writes to its disks take longer (`extraDelay`), or do not end before the fault does |
+| `slow-disk`, `hung-disk` | writes to its disks take longer (`extraDelay`), or hang until the fault ends |
 | `slow-cpu` | its brokers lose a share of their CPU time (`loss`) |
 
-The scopes `zone-pair` and `region-pair` are the links between two zones or regions. `backbone` is the provider's network:
-the links between all regions at once, or with `cut-clients` the way into all of them. `pool-in-zone` is all nodes of one
-pool in one zone. `component` is a process in addition to the brokers, and `external` a service of somebody else.
+The scopes `zone-pair` and `region-pair` are the links between two zones or regions. `backbone` is the provider's
+network, which means all links between regions at once. With `cut-clients`, it means the clients' access to all regions.
+`pool-in-zone` is all nodes of one pool in one zone. `component` is a service besides the brokers, and `external` is a
+service that somebody else runs.
 )"},
     {"faults.trace", R"(`trace: log.csv` replays recorded faults from any log that `nines fit` reads. Each cause becomes a failure mode
 `trace-CAUSE`. The failure modes of the catalogue remain, so most replays switch them off with
@@ -324,8 +338,9 @@ faults:
     where: {System: 18}
 ```
 
-The file may come from a spreadsheet: with semicolons or tabs, a title, empty rows, and dates such as `31.12.2025 14:30`
-or `12/31/2025 2:30 PM`. If `03/04/2025` could mean two days, `dates: day-first` or `dates: month-first` says which.
+The file may be exported from a spreadsheet. It can use semicolons or tabs, and contain a title, empty rows, and dates
+such as `31.12.2025 14:30` or `12/31/2025 2:30 PM`. If dates such as `03/04/2025` are ambiguous, add `dates: day-first`
+or `dates: month-first`.
 
 Times without an offset have no time zone. Overlapping records of one element count as one fault. The replay begins with
 the first record or sample, and a replication cannot be longer than the window of the log.
@@ -342,7 +357,7 @@ length, load and clients:
 ```yaml
 incidents:
   zone-dies: [{at: 3min, fault: zone-outage, on: us-east-1/b, for: 10min}]
-  leader-dies: [{at: 1min, fault: stop, on: leader}]                       # without 'for': for good
+  leader-dies: [{at: 1min, fault: stop, on: leader}]                       # without 'for', it is permanent
   burst:
     length: 15min
     load: {steps: [{from: 0s, rate: 100/s}, {from: 2min, rate: 400/s}]}
@@ -353,14 +368,14 @@ incidents:
     script: [{at: 1min, fault: stop, on: secondaryStorage, for: 30s}]      # a component, or a process: gateway/0
 ```
 )"},
-    {"expect", R"(Each expectation compares a metric with a value of its unit: `>=`, `<=`, `>` or `<`. `nines run` ends with exit code 4 if
-one is not met. `nines run mine.yaml --format csv` lists the metrics.
+    {"expect", R"(Each expectation compares a metric with a value in the metric's unit, using `>=`, `<=`, `>` or `<`. `nines run` exits with
+code 4 if an expectation is not met. `nines run mine.yaml --format csv` lists the metrics.
 
 ```yaml
 expect: [uptime.all >= 99.95%, failover.p99 <= 10s, throughput.zone_lost >= 100/s]
 ```
 )"},
-    {"sweep", R"(`nines sweep` answers the question of the scenario for every combination of the values of the axes. An axis is a path as
+    {"sweep", R"(`nines sweep` evaluates the scenario for every combination of values on the axes. An axis is a path as
 for `--set`, with a list of values or a range. `zip` changes several paths together.
 
 ```yaml
@@ -374,10 +389,12 @@ sweep:
   expect: uptime.all >= 99.9%
 ```
 
-`where` compares values of the scenario, with `and`, `or`, `not`, parentheses and arithmetic. It names them by the paths
-that `nines validate --explain` prints, or by the last part of a path; if several paths end alike, the shortest is used.
+`where` compares values of the scenario, with `and`, `or`, `not`, parentheses and arithmetic. Refer to a value by the path
+that `nines validate --explain` prints, or by the last part of that path. If several paths have the same ending, the
+shortest one is used.
 )"},
-    {"law", R"(A duration such as `10min` is always the same. A law makes it random; `min` and `max` limit it:
+    {"law", R"(A plain duration such as `10min` is constant. To make it random, give a probability distribution instead. `min` and `max`
+limit its values:
 
 ```yaml
 faults: {zone-outage: {duration: {lognormal: {median: 2.5h, sigma: 1.2}, max: 2days}}}
@@ -385,11 +402,11 @@ faults: {zone-outage: {duration: {lognormal: {median: 2.5h, sigma: 1.2}, max: 2d
 )"},
     {"from", R"(With `from`, a scenario takes its cluster from [the files of a deployment](describe.md#a-scenario-on-your-own-files), such as
 Helm values. It then needs only `apiVersion` and `kind`, and it may have the keys below. All other keys of a scenario
-except `clusters` override what the files say: maps are merged, lists and single values are replaced, and `null` removes
-a key.
+except `clusters` override the values from the files. Maps are merged, while lists and single values are replaced. `null`
+removes a key.
 )"},
-    {"file", R"(A sweep or an incident can have a file of its own, which names its scenario. It has the keys of [sweep](#sweep) or of an
-[incident](#incidents) at its top level, and these:
+    {"file", R"(A sweep or an incident can have a file of its own, which names its scenario. The top level of that file contains
+the keys of a [sweep](#sweep) or an [incident](#incidents), plus these keys:
 )"},
 };
 

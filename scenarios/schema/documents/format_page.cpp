@@ -241,7 +241,7 @@ class Page {
     if (type == "boolean") return "`true` or `false`";
     std::string noun = counted(type == "integer" ? "a whole number" : "a number", count);
     if (schema.contains("maximum")) return noun + ", " + number_of(schema["minimum"]) + " to " + number_of(schema["maximum"]);
-    return noun + " from 0 on";
+    return noun + ", 0 or more";
   }
 
   static std::string either(const std::vector<std::string>& all) {

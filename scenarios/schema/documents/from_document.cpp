@@ -93,7 +93,7 @@ Result<std::optional<FromDocument>> read_from_document(const SourceFile& scenari
   FromDocument document;
   if (context.error_count() == 0) read_fields(*keys, Table<FromDocument>::fields(), document, context);
   if (document.files.size() > most_from_files)
-    context.error(document.files[most_from_files].place, fmt::format("'from' takes at most {} files", most_from_files));
+    context.error(document.files[most_from_files].place, fmt::format("'from' accepts at most {} files", most_from_files));
   if (context.error_count() > 0) return fail(context.finish());
   return document;
 }

@@ -28,7 +28,9 @@ void allow_short_keys(Definitions& definitions) {
   Json scenario = Json::parse(definitions.at("scenario")), cluster = Json::parse(definitions.at("cluster"));
   scenario["patternProperties"][fmt::format("^({})$", fmt::join(short_names(), "|"))]["description"] = "A short name, as in --set.";
   cluster["patternProperties"]["^members$"] = {
-      {"type", "integer"}, {"minimum", 1}, {"description", "Instead of brokers; with one group, the voters."}};
+      {"type", "integer"},
+      {"minimum", 1},
+      {"description", "Another name for 'brokers'. In a product with a single Raft group, it also sets the number of voters."}};
   Json required = Json::array();
   for (const Json& key : cluster["required"])
     if (key != "brokers" && key != "replication") required.push_back(key);

@@ -47,34 +47,36 @@ struct Table<BackupDocument> {
     using Interval = Time<1, count_ns(year)>;
     using Length = Time<0, count_ns(year)>;
     static constexpr Field<D> all[]{
-        required<Interval, &D::every>("every", "From the beginning of a backup to that of the next."),
+        required<Interval, &D::every>("every", "The time between the starts of two backups."),
         field<Enum<Backup::Place>, &D::place>("place", "another-region", "assumption: a backup is meant to outlive its region",
                                               "Where backups are kept. A backup in the same region is lost with the region."),
         field<Flag, &D::continuous>("continuous", "false", "Camunda's default: camunda.data.primary-storage.backup.continuous",
-                                    "Whether each backup holds all log since the previous one. The disks must then keep that log. It needs Camunda "
-                                    "8.9 or later, without Elasticsearch or OpenSearch."),
+                                    "Whether each backup contains the whole log since the previous one. The disks must then keep that "
+                                    "log. This requires Camunda 8.9 or later, without Elasticsearch or OpenSearch."),
         optional_field<Length, &D::takes>(
             "takes",
-            "The time until a backup is complete. It does not contain what is written in this time. Default: the time to copy the new history and "
-            "then the partitions, at 100 MiB/s for each broker or the rate of its disk, and at least 1min (assumptions)."),
-        optional_field<Bytes, &D::size>("size",
-                                        "The size of one backup of a cluster. Default: costs.backups.size, or the state of the cluster and the log "
-                                        "since the last snapshot or, with continuous backups, since the last backup."),
+            "How long a backup takes. Data written during this time are not in the backup. Default: the time to copy the new history "
+            "and then the partitions, but at least 1min. Each broker is assumed to copy 100 MiB/s, or less on a slower disk."),
+        optional_field<Bytes, &D::size>(
+            "size",
+            "The size of one backup of a cluster. Default: costs.backups.size if it is given. Otherwise it is the cluster's "
+            "state plus the log since the last snapshot (since the last backup, for continuous backups)."),
         field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the data are lost",
-                                      "The time from the loss of the data of a partition until people notice it."),
-        field<LawText, &D::decision>(
-            "decision", "5min", "assumption",
-            "The time until people have decided to restore a backup. It counts from the next hour in which 'operations.coverage' has somebody."),
-        field<Length, &D::noticed>("noticed", "16h", "assumption: a mistake of the evening is noticed the next morning",
-                                   "The time until people notice a mistake that has destroyed data. Only a backup from before the mistake helps, "
-                                   "so costs.backups.kept must reach that far back. It counts as lost data, not as downtime."),
-        optional_field<LawText, &D::download>("download",
-                                              "The time from when all machines run until the brokers have the backup. Default: 27 s and 10.2 s for "
-                                              "each GiB that a broker holds (Zeebe chaos days, 2026-03-19), or more on a slow disk. "
-                                              "The restore of 'history' comes before it."),
+                                      "How long operators need to notice that a partition has lost its data."),
+        field<LawText, &D::decision>("decision", "5min", "assumption",
+                                     "How long operators need to decide to restore a backup. The clock starts when "
+                                     "somebody is on duty according to 'operations.coverage'."),
+        field<Length, &D::noticed>(
+            "noticed", "16h", "assumption: a mistake made in the evening is noticed the next morning",
+            "How long operators need to notice a mistake that has destroyed data. Only a backup from before the mistake helps, "
+            "so costs.backups.kept must reach that far back. This time counts as lost data, not as downtime."),
+        optional_field<LawText, &D::download>(
+            "download",
+            "How long the brokers need to download the backup once all machines are running. If 'history' is given, it is restored "
+            "first. Default: 27 s plus 10.2 s per GiB on a broker (Zeebe chaos days, 2026-03-19), or more on a slow disk."),
         optional_field<LawText, &D::start>("start",
-                                           "The time until the brokers have replayed the log of the backup and run. Default: 172 s and 50.3 s for "
-                                           "each GiB that a broker holds (Zeebe chaos days, 2026-03-19)."),
+                                           "How long the brokers need to replay the log in the backup and start. Default: 172 s "
+                                           "plus 50.3 s per GiB on a broker (Zeebe chaos days, 2026-03-19)."),
     };
     return all;
   }
@@ -90,20 +92,22 @@ struct Table<RegionFailoverDocument> {
     using D = RegionFailoverDocument;
     static constexpr Field<D> all[]{
         field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the whole region is lost",
-                                      "The time from the loss of the quorum until people know that a region is lost."),
-        field<LawText, &D::decision>("decision", "7min", "assumption: with the other steps the 15 minutes of Camunda's resilience tiers, Tier 2",
-                                     "The time until people have decided to continue without the region. It counts from the next hour in which "
-                                     "'operations.coverage' has somebody."),
+                                      "How long operators need to confirm that a region is lost, counted from the loss of the quorum."),
+        field<LawText, &D::decision>("decision", "7min",
+                                     "assumption: together with the other steps, this gives the 15 minutes of Tier 2 in Camunda's resilience tiers",
+                                     "How long operators need to decide to continue without the region. The clock "
+                                     "starts when somebody is on duty according to 'operations.coverage'."),
         field<LawText, &D::reroute>("reroute", "2min", "assumption: a DNS record with a time to live of one minute",
                                     "The time until users are sent to the other region."),
         field<LawText, &D::removal>("removal", "1min", "Camunda docs, concepts/multi-region/dual-region: failover in less than a minute",
-                                    "The time until the brokers of the lost region are removed by force and exporters to it are off."),
+                                    "How long it takes to force-remove the brokers of the lost region and to disable the exporters to that region."),
         field<LawText, &D::redeploy>("redeploy", "5min", "Camunda docs, concepts/multi-region/dual-region: failback in 5 + X minutes",
-                                     "The time from the return of the region until its brokers are installed again, without data. It counts within "
-                                     "the hours of 'operations.coverage'."),
-        field<LawText, &D::restore>("restore", "30min", "assumption: between 20 min and 2.5 h of Camunda's Tier 1 cold recovery, for a small storage",
-                                    "The time until the secondary storage of the region is restored from the other region and its brokers may join. "
-                                    "With 'history', the default is at least the time to restore that."),
+                                     "How long it takes to reinstall the brokers, without data, once their region is "
+                                     "back. The work happens during the hours of 'operations.coverage'."),
+        field<LawText, &D::restore>(
+            "restore", "30min", "assumption: between 20 min and 2.5 h of Camunda's Tier 1 cold recovery, for a small storage",
+            "How long it takes to restore the region's secondary storage from the other region. The region's brokers can rejoin "
+            "only after that. If 'history' is given, the default is at least the time to restore the history."),
     };
     return all;
   }
@@ -115,24 +119,28 @@ struct Table<StandbyDocument> {
   static Fields<StandbyDocument> fields() {
     using D = StandbyDocument;
     static constexpr Field<D> all[]{
-        field<Enum<Standby::Kind>, &D::kind>("kind", "cold", "costs the least",
-                                             "cold: people start machines, then restore the last backup as under operations.backup. warm: machines "
-                                             "run and hold the last backup. hot: machines run and follow the cluster all the time."),
-        field<Time<0, count_ns(year)>, &D::behind>("behind", "10s", "assumption: asynchronous copies",
-                                                   "Only for hot: the delay of the copy. Data of this length of time are lost."),
-        field<LawText, &D::decision>("decision", "30min", "assumption: people first wait whether the region returns",
-                                     "The time from the loss of the region until people have decided to move."),
-        optional_field<Time<0, count_ns(year)>, &D::moves_after>("movesAfter",
-                                                                 "Only for hot: people also move when an outage of a zone or a region has stopped "
-                                                                 "the cluster for so long. Default: they wait for its end."),
-        optional_field<LawText, &D::machines>("machines",
-                                              "The time until machines run in the other region. Default: 40min if cold (Camunda docs, resilience "
-                                              "tiers, Tier 1: 20 to 60 min, less than 10 min if machines are reserved there), else 0s."),
-        optional_field<LawText, &D::storage>(
-            "storage",
-            "The time until the secondary storage is restored there, before the brokers. It applies to clusters that export to one. Default: 30min "
-            "if cold (assumption: Camunda's Tier 1 gives 20 min to 2.5 h for all data), else 0s. With 'history' it is 0s, because the restore of a "
-            "backup includes that step."),
+        field<Enum<Standby::Kind>, &D::kind>("kind", "cold", "the cheapest option",
+                                             "How well the standby is prepared. With 'cold', operators start machines and then restore the last "
+                                             "backup, as described under operations.backup. With 'warm', the machines are already running and "
+                                             "hold the last backup. With 'hot', they replicate the cluster continuously."),
+        field<Time<0, count_ns(year)>, &D::behind>(
+            "behind", "10s", "assumption: asynchronous copies",
+            "Only for a hot standby: the replication lag. Data written during this time are lost in a failover."),
+        field<LawText, &D::decision>("decision", "30min", "assumption: operators first wait to see whether the region comes back",
+                                     "How long operators need to decide to fail over, counted from the loss of the region."),
+        optional_field<Time<0, count_ns(year)>, &D::moves_after>(
+            "movesAfter",
+            "Only for a hot standby: operators also fail over once a zone or region outage has stopped "
+            "the cluster for this long. Default: they wait for the outage to end."),
+        optional_field<LawText, &D::machines>(
+            "machines",
+            "How long it takes to start machines in the other region. Camunda's resilience tiers give 20 min to 60 min for Tier "
+            "1, or less than 10 min with reserved machines. Default: 40min for a cold standby, otherwise 0s."),
+        optional_field<LawText, &D::storage>("storage",
+                                             "How long it takes to restore the secondary storage in the other region, before the brokers are "
+                                             "restored. It applies only to clusters that export to one. Default: 30min for a cold standby "
+                                             "(assumption: Camunda's Tier 1 gives 20 min to 2.5 h for all data), otherwise 0s. It is also 0s if "
+                                             "'history' is given, because restoring a backup then includes this step."),
         field<LawText, &D::reroute>("reroute", "2min", "assumption: a DNS record with a time to live of one minute",
                                     "The time until users are sent to the other region."),
     };
@@ -157,19 +165,21 @@ struct Table<UpgradesDocument> {
   static Fields<UpgradesDocument> fields() {
     using D = UpgradesDocument;
     static constexpr Field<D> all[]{
-        required<Time<count_ns(1h), 10 * count_ns(year)>, &D::every>("every", "From the beginning of one rolling update to that of the next."),
+        required<Time<count_ns(1h), 10 * count_ns(year)>, &D::every>("every", "The time between the starts of two rolling updates."),
         field<Enum<failure::Rollout::By>, &D::by>("by", "broker",
                                                   "Kubernetes documentation, StatefulSets: one pod at a time, from the highest number down",
                                                   "What one step restarts: one broker, or all brokers of the cluster in one zone."),
         field<Enum<failure::Rollout::WaitFor>, &D::wait_for>(
-            "waitFor", "ready", "Kubernetes documentation, StatefulSets: an updated pod must be running and ready before the next one goes",
-            "What the next step waits for. ready: the restarted brokers pass their readiness probes. caught-up: all brokers of the cluster run, and "
-            "their replicas count for commits. pause: only the pause."),
-        field<Time<0, count_ns(24h)>, &D::pause>("pause", "0s", "Kubernetes documentation, StatefulSets: minReadySeconds",
-                                                 "A further wait between two steps. With 'waitFor: pause' it counts from the previous stop."),
+            "waitFor", "ready", "Kubernetes documentation, StatefulSets: an updated pod must be running and ready before the next one is stopped",
+            "What the update waits for before its next step. With 'ready', the restarted brokers must pass "
+            "their readiness probes. With 'caught-up', all brokers must be running and their replicas must "
+            "count towards commits. With 'pause', it waits only for the pause."),
+        field<Time<0, count_ns(24h)>, &D::pause>(
+            "pause", "0s", "Kubernetes documentation, StatefulSets: minReadySeconds",
+            "An additional wait between two steps. With 'waitFor: pause', it is counted from the previous stop."),
         optional_field<LawText, &D::restart>("restart",
-                                             "The time from the stop of a broker until its process runs again; its start comes on top. Default: 60 "
-                                             "to 180 s (assumption, as for the failure mode 'rolling-upgrade')."),
+                                             "The time from stopping a broker until its process runs again. The broker's startup time is added to "
+                                             "this. Default: 60 s to 180 s (assumption, as for the failure mode 'rolling-upgrade')."),
     };
     return all;
   }
@@ -184,21 +194,23 @@ struct Table<NodeReplacementDocument> {
     static constexpr Field<D> all[]{
         field<Length, &D::eviction>(
             "eviction", "350s", "Kubernetes: node-monitor-grace-period of 50 s (kubernetes/kubernetes, pull request 126287), and tolerations of 300 s",
-            "The time from the death of a node until its pods are to be deleted and a machine is ordered."),
+            "The time from a node's failure until its pods are evicted and a new machine is requested."),
         field<Length, &D::detach>("detach", "6min", "Kubernetes documentation, Node shutdowns: forced storage detach on timeout",
-                                  "The time from then until the volumes leave the dead node by force. It is 0 with the taint out-of-service."),
-        field<Integer<0, 2000>, &D::spare_nodes>("spareNodes", "0", "assumption",
-                                                 "Nodes in each zone that run and have room for the pods. They are not on the bill."),
-        field<LawText, &D::new_node>("newNode", "3min", "assumption", "The time from the order of a machine until it can take pods."),
+                                  "The time from the eviction until the volumes are force-detached from the dead "
+                                  "node. It is 0 if the node gets the out-of-service taint."),
+        field<Integer<0, 2000>, &D::spare_nodes>(
+            "spareNodes", "0", "assumption",
+            "The number of running nodes per zone that have room for the evicted pods. They are not included in the cost."),
+        field<LawText, &D::new_node>("newNode", "3min", "assumption", "The time from requesting a machine until it can run pods."),
         field<LawText, &D::attach>("attach", "1min", "assumption",
-                                   "The time to attach the volumes to the other node and to pull the image, until the brokers start."),
+                                   "The time to attach the volumes to the new node and to pull the image, before the brokers start."),
         field<Rate, &D::shortage_rate>(
             "shortageRate", "0.59/year",
             "census of the providers' notices (catalog/census; model-labelled): events of the kind 'control' in large regions",
-            "How often a time begins in which no new machine starts in a region."),
-        optional_field<LawText, &D::shortage_duration>(
-            "shortageDuration",
-            "How long such a time lasts. Default: lognormal, with a median of 156 min and a sigma of 1.25 (77 events of that census)."),
+            "How often a region becomes unable to start new machines."),
+        optional_field<LawText, &D::shortage_duration>("shortageDuration",
+                                                       "How long a region stays unable to start new machines. Default: lognormal, with a median of "
+                                                       "156 min and a sigma of 1.25 (fitted to 77 events in the same census)."),
     };
     return all;
   }
@@ -211,12 +223,12 @@ struct Table<LastReplicaDocument> {
     using D = LastReplicaDocument;
     static constexpr Field<D> all[]{
         field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the disks are lost for good",
-                                      "The time from the loss of a majority's disks until people know it."),
+                                      "How long operators need to confirm that a majority of the replicas has lost its disks."),
         field<LawText, &D::decision>("decision", "30min", "assumption: somebody has to accept that the last writes may be lost",
-                                     "The time until people have decided to continue with the survivors. It counts from the next hour in which "
-                                     "'operations.coverage' has somebody."),
+                                     "How long operators need to decide to continue with the surviving replicas. The clock "
+                                     "starts when somebody is on duty according to 'operations.coverage'."),
         field<LawText, &D::force>("force", "10min", "assumption: a copy of the data, a changed configuration and a restart",
-                                  "The time until the survivors run as the only voters."),
+                                  "How long it takes to make the surviving replicas the only voters."),
     };
     return all;
   }
@@ -236,12 +248,12 @@ struct Table<MemberReplacementDocument> {
     static constexpr Field<D> all[]{
         optional_field<Enum<ReplacedBy>, &D::by>(
             "by",
-            "people: within the hours of 'operations.coverage'. operator: a program, at any hour. nobody: only the "
-            "steps of a script. Default: people, unless the product needs nobody for it."),
-        optional_field<LawText, &D::takes>(
-            "takes",
-            "The time from the return of its machine until the old member is removed and the new one is added. Default, "
-            "an assumption: 30min for people, 1min for an operator."),
+            "Who replaces the member. With 'people', on-call staff do it during the hours of 'operations.coverage'. "
+            "With 'operator', software such as a Kubernetes operator does it at any time. With 'nobody', only the "
+            "steps of a script do it. Default: people, unless the product needs no manual step."),
+        optional_field<LawText, &D::takes>("takes",
+                                           "How long it takes to remove the old member and add the new one, once its machine is "
+                                           "back. Default: 30min for 'people' and 1min for 'operator' (assumption)."),
     };
     return all;
   }
@@ -260,59 +272,64 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "The platform that restarts failed brokers. It also determines the platform costs on the bill."),
       field<Choice<Coverages>, &OperationsDocument::coverage>(
           "coverage", "24x7", "assumption",
-          "The hours in which people are available for repairs and decisions: '8x5' is Monday to Friday from 9 to 17, '12x5' Monday to Friday from "
-          "7 to 19, '16x7' every day from 6 to 22."),
+          "When operators are on duty for repairs and decisions. '8x5' is Monday to Friday from 9:00 to 17:00. "
+          "'12x5' is Monday to Friday from 7:00 to 19:00. '16x7' is every day from 6:00 to 22:00."),
       field<Enum<RebalanceWhen>, &OperationsDocument::rebalance>(
           "rebalance", "after-upgrades",
-          "assumption: people use what Camunda offers for it (camunda-docs, rebalancing.md) once restarted brokers are healthy",
-          "When people return leadership to the preferred leaders: five minutes after planned work on a broker, once a day, or never. "
-          "'cluster.raft.rebalance' says how. A product with a leader balancer does it by itself, unless this is 'never'."),
+          "assumption: operators use Camunda's rebalancing (camunda-docs, rebalancing.md) once restarted brokers are healthy",
+          "When operators move leadership back to the preferred leaders: five minutes after planned work "
+          "on a broker, once a day, or never. 'cluster.raft.rebalance' sets the method. A product with a "
+          "leader balancer does this automatically, unless the value is 'never'."),
       optional_field<Integer<1, 2000>, &OperationsDocument::max_unavailable>(
-          "maxUnavailable", "Planned work waits if it would leave more brokers of a cluster down, for whatever reason. Default: no limit."),
+          "maxUnavailable",
+          "The maximum number of unavailable brokers, as in a PodDisruptionBudget. Planned work waits if it would "
+          "exceed this limit. Brokers that are down for any other reason count too. Default: no limit."),
       optional_field<Integer<1, 2000>, &OperationsDocument::budgets>(
           "budgets", "How many disruption budgets add up to 'maxUnavailable', if each region or zone has its own. Default: 1."),
       optional_field<Object<RequestsDocument>, &OperationsDocument::reserved>(
-          "reserved", "What each node keeps back for the system and its own pods. Default on Kubernetes: as the provider does; otherwise nothing."),
+          "reserved",
+          "The resources that each node reserves for the system and for system pods. On Kubernetes, the default "
+          "is the provider's reservation. On other platforms, nothing is reserved by default."),
       optional_field<Object<BackupDocument>, &OperationsDocument::backup>(
-          "backup", "How often data are backed up, and how long people need to restore a backup. Default: there are no backups."),
+          "backup", "How often data are backed up, and how long a restore takes. Default: there are no backups."),
       optional_field<Object<StandbyDocument>, &OperationsDocument::standby>(
           "standby",
-          "How people start the cluster in another region when its region is lost for good; '{}' takes all defaults. Default: nothing is prepared, "
-          "and it takes as long as the failure mode 'site-loss' says."),
+          "How operators start the cluster in another region if its own region is lost permanently. Write '{}' to use all "
+          "defaults. Default: nothing is prepared, and the outage lasts as long as the failure mode 'site-loss'."),
       optional_field<Name, &OperationsDocument::recovery_region>("recoveryRegion",
                                                                  "The region or site that keeps the backups and the standby. A standby is billed at "
-                                                                 "its prices, with costs.services. Default: it has no name."),
-      optional_field<Text, &OperationsDocument::data_in>(
-          "dataIn",
-          "Where data and backups must stay: eu, or a country such as germany. The metric 'layout.regions_outside' counts the regions elsewhere."),
+                                                                 "its prices, with costs.services. Default: an unnamed region."),
+      optional_field<Text, &OperationsDocument::data_in>("dataIn",
+                                                         "Where data and backups must stay: eu, or a country such as germany. The metric "
+                                                         "'layout.regions_outside' counts the regions outside this area."),
       optional_field<OrOff<Object<RegionFailoverDocument>>, &OperationsDocument::failover>(
           "failover",
-          "How people continue in the other region when one of two regions is lost, and how they return; '{}' takes all defaults. Default: nobody "
-          "does."),
+          "How operators fail over when one of two regions is lost, and how they fail back. "
+          "Write '{}' to use all defaults. Default: there is no failover."),
       optional_field<Object<LastReplicaDocument>, &OperationsDocument::last_replica>(
           "lastReplica",
-          "How people force the surviving replicas back into service when a majority has lost its disks; '{}' takes all defaults. Default: they "
-          "improvise it, which is assumed to take 3 h. Zeebe and NATS fill empty brokers by themselves, unless there is a backup."),
+          "How operators force the surviving replicas to form a new cluster when a majority has lost its "
+          "disks. Write '{}' to use all defaults. Default: they improvise, which is assumed to take 3 h. "
+          "Zeebe and NATS refill empty brokers automatically, unless there is a backup."),
       optional_field<Object<MemberReplacementDocument>, &OperationsDocument::member_replacement>(
           "memberReplacement",
-          "Who removes a member that has lost its disk and adds it again, while the others keep their quorum. They also join a server again that "
-          "Vault "
-          "has removed."),
+          "Who replaces a member that has lost its disk while the others still have a quorum. The "
+          "same setting applies to rejoining a server that Vault has removed."),
       optional_field<Object<UpgradesDocument>, &OperationsDocument::upgrades>(
           "upgrades",
           "How often and in which steps the brokers are upgraded. Default: the failure mode 'rolling-upgrade' stops each broker independently."),
       optional_field<Object<NodeReplacementDocument>, &OperationsDocument::node_replacement>(
           "nodeReplacement",
-          "How a dead node is replaced whose volumes are bound to its zone; '{}' takes the defaults of Kubernetes. Default: it takes as long as the "
-          "failure mode 'node-replacement' says."),
+          "How a dead node is replaced if its volumes are bound to its zone. Write '{}' to use the defaults of "
+          "Kubernetes. Default: the replacement lasts as long as the failure mode 'node-replacement'."),
       optional_field<MoneyPerHour, &OperationsDocument::downtime_cost>("downtimeCost", "What an hour of downtime costs the business."),
       optional_field<HoursText, &OperationsDocument::business_hours>(
           "businessHours",
-          "When downtime costs that much: hours as in 'coverage', or such as 'Mon-Fri 8-18'. "
-          "It changes only the yearly costs. Default: around the clock."),
-      optional_field<Flag, &OperationsDocument::maintenance_window>(
-          "maintenanceWindow",
-          "Upgrades and patches happen at agreed times, at which downtime costs nothing. It changes only the yearly costs. Default: false."),
+          "The hours in which 'downtimeCost' applies. Use a value as for 'coverage', or one such as "
+          "'Mon-Fri 8-18'. This affects only the annual cost. Default: around the clock."),
+      optional_field<Flag, &OperationsDocument::maintenance_window>("maintenanceWindow",
+                                                                    "Whether upgrades and patches happen in an agreed window in which downtime costs "
+                                                                    "nothing. This affects only the annual cost. Default: false."),
   };
   return all;
 }

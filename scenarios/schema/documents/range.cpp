@@ -156,7 +156,8 @@ std::optional<Multiple> end_of(const Written<std::string>& written, Context& con
 bool write_out(const RangeDocument& range, const Place& place, std::vector<WrittenText>& out, Context& context) {
   if (!range.from.given || !range.to.given || range.step.given == range.values.given)
     return context.error(place, "expected {from, to, step} or {from, to, values}");
-  if (range.step.given && range.spacing.given) return context.error(range.spacing.place, "spacing belongs to values; a step is what it is");
+  if (range.step.given && range.spacing.given)
+    return context.error(range.spacing.place, "'spacing' applies only to 'values', and cannot be combined with 'step'");
   const auto from = end_of(range.from, context), to = end_of(range.to, context);
   const auto step = range.step.given ? end_of(range.step, context) : std::optional<Multiple>(Multiple{});
   if (!from || !to || !step) return false;
@@ -165,24 +166,24 @@ bool write_out(const RangeDocument& range, const Place& place, std::vector<Writt
   if (range.step.given && step->unit != from->unit) return context.error(range.step.place, "expected the unit of '" + *range.from + "'");
   const int places = std::max(from->places, to->places);
   const __int128 distance = scaled(*to, places) - scaled(*from, places);
-  if (distance == 0) return context.error(range.to.place, "from and to are the same");
+  if (distance == 0) return context.error(range.to.place, "'from' and 'to' are the same");
   std::vector<std::string> numbers;
   if (range.step.given) {
     if (step->count == 0 || (step->count > 0) != (distance > 0))
-      return context.error(range.step.place, "a step that does not lead from 'from' to 'to'");
+      return context.error(range.step.place, "this step does not lead from 'from' to 'to'");
     numbers = by_step(*from, *to, *step);
-    if (numbers.size() > most_values) return context.error(range.step.place, "an axis of more than " + std::to_string(most_values) + " values");
+    if (numbers.size() > most_values) return context.error(range.step.place, "an axis can have at most " + std::to_string(most_values) + " values");
   } else if (range.spacing.given && *range.spacing == Spacing::geometric) {
-    if (from->count <= 0 || to->count <= 0) return context.error(range.spacing.place, "equal ratios need ends above zero");
+    if (from->count <= 0 || to->count <= 0) return context.error(range.spacing.place, "geometric spacing requires 'from' and 'to' to be above zero");
     numbers = geometric(*from, *to, *range.values);
   } else if (places + std::max(digits_before_the_point(*from), digits_before_the_point(*to)) > most_together) {
-    return context.error(range.to.place,
-                         "from and to together have more than " + std::to_string(most_together) + " digits, from the largest to the smallest");
+    return context.error(range.to.place, "'from' and 'to' together span more than " + std::to_string(most_together) +
+                                             " digits. Use values that are closer together, or that have fewer decimals");
   } else {
     numbers = linear(*from, *to, *range.values);
   }
   if (range.values.given && !keep_apart(numbers, distance > 0))
-    return context.error(range.values.place, "so many values would round to the same; fewer, or a step, would do");
+    return context.error(range.values.place, "some of these values would round to the same number. Use fewer values, or give a step");
   for (const auto& number : numbers) out.push_back({number + from->unit, range.from.place});
   return true;
 }

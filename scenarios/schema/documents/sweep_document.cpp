@@ -13,7 +13,7 @@ struct OneWord {
   using Value = std::string;
   static bool read(const Node& node, std::string& out, Context& context) {
     if (!check_scalar(node, "one value", context)) return false;
-    if (node.text.size() > 100) return context.error(node.place, "longer than 100 bytes");
+    if (node.text.size() > 100) return context.error(node.place, "this value is longer than 100 bytes");
     out = node.text;
     return true;
   }
@@ -47,7 +47,7 @@ struct Table<AxisDocument> {
                                                                                            "The number of values, including the first and the last."),
         inner_field<Enum<Spacing>, &AxisDocument::range, &RangeDocument::spacing>(
             "spacing", "", "", "Only with values: equal differences (linear) or equal ratios (geometric). Default: linear."),
-        optional_field<Zip, &AxisDocument::zip>("zip", "Several paths that change together, each with its values. They make one axis."),
+        optional_field<Zip, &AxisDocument::zip>("zip", "Several paths that change together, each with its values. They form a single axis."),
         optional_field<List<Sited<OneWord>, 1>, &AxisDocument::labels>("labels", "Only with zip: a name for each of the combined values."),
     };
     return all;
@@ -64,15 +64,15 @@ enum class Together : std::uint8_t { refused, allowed };
 
 // `together` is refused for the paths of a zip. Their values may repeat, as long as no combination does.
 bool read_list(const Node& node, Together together, std::vector<WrittenText>& out, Context& context) {
-  if (node.items.size() > most_values) return context.error(node.place, "an axis of more than " + std::to_string(most_values) + " values");
+  if (node.items.size() > most_values) return context.error(node.place, "an axis can have at most " + std::to_string(most_values) + " values");
   bool good = true;
   std::map<std::string, int, std::less<>> seen;
   for (const Node& item : node.items) {
     std::string text = item.written();
     if (item.kind == Node::Kind::missing || (item.kind == Node::Kind::scalar && item.text.empty()))
-      good = context.error(item.place, "an element without a value");
+      good = context.error(item.place, "this element has no value");
     else if (!seen.emplace(text, 0).second && together == Together::allowed)
-      good = context.error(item.place, item.flow() + " is given twice; each value of an axis makes points of its own");
+      good = context.error(item.place, item.flow() + " is given twice. The values of an axis must be different");
     else
       out.push_back({std::move(text), item.place});
   }
@@ -88,9 +88,8 @@ bool check_combinations(const Axis& axis, Context& context) {
     for (const AxisPath& path : axis.paths)
       if (i < path.values.size()) combination.push_back(path.values[i].text);
     if (!seen.insert(std::move(combination)).second)
-      good =
-          context.error(axis.paths.front().values[i].place,
-                        axis.paths.front().values[i].text + " is given twice with the same other values; each combination makes points of its own");
+      good = context.error(axis.paths.front().values[i].place,
+                           axis.paths.front().values[i].text + " is given twice with the same other values. Each combination must be different");
   }
   return good;
 }
@@ -112,22 +111,22 @@ bool read_axis(const Node::Entry& entry, Together together, Axis& out, Context& 
   const RangeDocument& range = document.range;
   const bool has_range = range.from.given || range.to.given || range.step.given || range.values.given || range.spacing.given;
   if (!document.zip.given) {
-    if (document.labels.given) return context.error(document.labels.place, "labels belong to zip");
+    if (document.labels.given) return context.error(document.labels.place, "'labels' applies only to 'zip'");
     const bool good = write_out(range, entry.place, path.values, context);
     out.paths.push_back(std::move(path));
     return good;
   }
-  if (together == Together::refused) return context.error(document.zip.place, "a zip within a zip; list all paths in one");
-  if (has_range) return context.error(entry.place, "either zip or from and to");
+  if (together == Together::refused) return context.error(document.zip.place, "'zip' cannot be nested. List all paths in one 'zip'");
+  if (has_range) return context.error(entry.place, "give either 'zip' or 'from' and 'to', but not both");
   out.paths = *document.zip;
   for (const auto& label : *document.labels) out.labels.push_back(*label);
   bool good = true;
   for (const auto& other : out.paths)
     if (other.values.size() != out.size())
-      good = context.error(other.place, "what moves together has as many values: " + std::to_string(other.values.size()) + " here, " +
-                                            std::to_string(out.size()) + " of '" + out.paths.front().path + "'");
+      good = context.error(other.place, "all paths of a zip need the same number of values, but there are " + std::to_string(other.values.size()) +
+                                            " here and " + std::to_string(out.size()) + " for '" + out.paths.front().path + "'");
   if (document.labels.given && out.labels.size() != out.size())
-    good = context.error(document.labels.place, std::to_string(out.labels.size()) + " labels for " + std::to_string(out.size()) + " values");
+    good = context.error(document.labels.place, std::to_string(out.labels.size()) + " labels are given for " + std::to_string(out.size()) + " values");
   good = good && check_combinations(out, context);
   for (std::size_t i = 0; i < out.labels.size(); ++i)
     if (std::find(out.labels.begin(), out.labels.begin() + static_cast<std::ptrdiff_t>(i), out.labels[i]) != out.labels.begin() + static_cast<std::ptrdiff_t>(i))
@@ -158,15 +157,15 @@ bool check_paths(const std::vector<Axis>& axes, Context& context) {
   bool good = true;
   std::vector<std::string_view> before;
   for (const auto& axis : axes) {
-    if (axis.name == "repeat") good = context.error(axis.place, "'repeat' is the name of the dimension that 'repeats' makes");
+    if (axis.name == "repeat") good = context.error(axis.place, "an axis cannot be called 'repeat', because 'repeats' uses that name");
     for (const auto& one : axis.paths) {
       for (const char* fixed : {"apiVersion", "kind", "sweep"})
         if (lies_within(one.path, fixed)) good = context.error(one.place, "'" + std::string(fixed) + "' cannot vary");
       for (const auto& earlier : before) {
         if (!lies_within(earlier, one.path)) continue;
         const std::string name(earlier.substr(0, 80));
-        good = context.error(
-            one.place, one.path == earlier ? "'" + name + "' varies twice" : "'" + name + "' lies within and would be lost; put this axis before it");
+        good = context.error(one.place, one.path == earlier ? "'" + name + "' varies twice"
+                                                            : "'" + name + "' is inside this path and would be overwritten. Put this axis before it");
         break;
       }
       before.push_back(one.path);
@@ -179,7 +178,7 @@ bool check_paths(const std::vector<Axis>& axes, Context& context) {
 
 bool Axes::read(const Node& node, Value& out, Context& context) {
   if (node.kind != Node::Kind::map || node.entries.empty()) return context.error(node.place, "expected axes, {path: [value, value]}");
-  if (node.entries.size() > 30) return context.error(node.place, "more than 30 axes; nobody can look at so many dimensions");
+  if (node.entries.size() > 30) return context.error(node.place, "a sweep can have at most 30 axes");
   bool good = check_map(node, {}, context);
   for (const auto& entry : node.entries) {
     const Context::Step step(context, entry.key);
@@ -209,10 +208,11 @@ Fields<SweepDocument> Table<SweepDocument>::fields() {
       required<Axes, &D::axes>("axes", "The paths that vary, and their values."),
       optional_field<ConditionText, &D::where>(
           "where", "A condition that selects combinations of values, such as 'replication <= brokers'. Default: all combinations."),
-      field<Integer<1, 10'000>, &D::repeats>("repeats", "1", "", "How often each combination is simulated, each time with another seed."),
-      field<Enum<Sweep::Method>, &D::method>("method", "simulate", "works for every scenario",
-                                             "simulate: each combination is simulated. exact: it is solved. adaptive: all are solved, and those "
-                                             "between which the choice is open are simulated."),
+      field<Integer<1, 10'000>, &D::repeats>("repeats", "1", "", "How often each combination is simulated, each time with a different seed."),
+      field<Enum<Sweep::Method>, &D::method>(
+          "method", "simulate", "works for every scenario",
+          "How the designs are evaluated. 'simulate' simulates each one, and 'exact' computes each one analytically. "
+          "'adaptive' computes all of them analytically, and then simulates those that are too close to call."),
       optional_field<List<Sited<Text>, 1, Single::allowed>, &D::expect>(
           "expect", "What every combination must achieve, in addition to what the scenario expects."),
   };

@@ -29,7 +29,7 @@ struct Table<ZoneDocument> {
   static Fields<ZoneDocument> fields() {
     static constexpr Field<ZoneDocument> all[]{
         required<NameOrNumber, &ZoneDocument::name>("name", "The name of the zone within its region."),
-        required<List<Sited<NameOrNumber>, 1>, &ZoneDocument::racks>("racks", "The racks of the zone. Nodes are distributed over them in turn."),
+        required<List<Sited<NameOrNumber>, 1>, &ZoneDocument::racks>("racks", "The racks of the zone. Nodes are assigned to them round-robin."),
     };
     return all;
   }
@@ -55,7 +55,8 @@ struct Table<RegionDocument> {
   static const char* name() { return "region"; }
   static Fields<RegionDocument> fields() {
     static constexpr Field<RegionDocument> all[]{
-        required<Name, &RegionDocument::name>("name", "The name of the region. Catalogues of prices and distances know those of cloud providers."),
+        required<Name, &RegionDocument::name>(
+            "name", "The name of the region. The price and distance catalogues use the region names of the cloud providers."),
         required<List<ZoneText, 1>, &RegionDocument::zones>("zones", "The zones of the region."),
     };
     return all;
@@ -71,7 +72,7 @@ struct Table<RoundTripDocument> {
         required<Rtt, &RoundTripDocument::p50>("p50", "The median round-trip time."),
         optional_field<Rtt, &RoundTripDocument::p99>("p99", "The 99th percentile. Default: p50."),
         optional_field<Rtt, &RoundTripDocument::max>("max", "The longest round-trip time. Default: p50 + 10 (p99 - p50)."),
-        optional_field<Fraction, &RoundTripDocument::loss>("loss", "The share of packets that are lost. TCP sends them again. Default: none."),
+        optional_field<Fraction, &RoundTripDocument::loss>("loss", "The share of packets that are lost. TCP retransmits them. Default: none."),
         optional_field<Bandwidth, &RoundTripDocument::bandwidth>("bandwidth", "The bandwidth of the link. Default: no limit."),
     };
     return all;
@@ -100,7 +101,7 @@ struct Table<DistanceDocument> {
   static Fields<DistanceDocument> fields() {
     static constexpr Field<DistanceDocument> all[]{
         required<List<Sited<PlaceName>, 2>, &DistanceDocument::between>("between", "Two regions or two zones."),
-        required<TimeOrRoundTrip, &DistanceDocument::rtt>("rtt", "The round-trip time between them. A single time is the median."),
+        required<TimeOrRoundTrip, &DistanceDocument::rtt>("rtt", "The round-trip time between them. A single value is used as the median."),
     };
     return all;
   }
@@ -114,19 +115,21 @@ struct Table<DiskDocument> {
         field<Name, &DiskDocument::type>("type", "gp3", "Camunda's reference installations on EC2 and EKS",
                                          "The disk type in the catalogue. It determines how long an fsync takes."),
         field<Bytes, &DiskDocument::size>("size", "32Gi", "Camunda Helm chart 8.9 pvcSize",
-                                          "The size of the disk. It determines the price, how much log and state fit, and for some types the IOPS."),
+                                          "The size of the disk. It determines the price and the space for the log and "
+                                          "the state. For some disk types, it also determines the IOPS."),
         optional_field<Integer<1, 1000>, &DiskDocument::volumes>(
-            "volumes", "How many volumes make up the disk. It only lifts the limits of what is sold. Default: 1."),
+            "volumes", "How many volumes make up the disk. This only allows a disk to exceed the provider's limits for one volume. Default: 1."),
         optional_field<Enum<failure::Holder>, &DiskDocument::lifetime>(
             "lifetime",
-            "What holds the brokers' data. container: they end with each restart. pod: they end with each update, drain or eviction, as an "
-            "emptyDir does. node: they end when the node is replaced. volume: they outlive the node. Default: pod for the type memory, and "
-            "otherwise as the failure mode node-replacement says."),
-        optional_field<LawText, &DiskDocument::fsync>("fsync", "How long an fsync takes. Default: as the disk type says."),
-        optional_field<Rate, &DiskDocument::iops>("iops",
-                                                  "The writes per second, such as 6000/s. The machine may sustain fewer. Default: by type and size."),
+            "How long the brokers' data survive. With 'container', they are lost at each restart. With 'pod', "
+            "they are lost at each update, drain or eviction, like an emptyDir. With 'node', they are lost when "
+            "the node is replaced. With 'volume', they outlive the node. Default: 'pod' for the disk type "
+            "memory. For other types, the failure mode node-replacement decides."),
+        optional_field<LawText, &DiskDocument::fsync>("fsync", "How long an fsync takes. Default: depends on the disk type."),
+        optional_field<Rate, &DiskDocument::iops>(
+            "iops", "The writes per second, such as 6000/s. The machine may sustain fewer. Default: depends on the type and size."),
         optional_field<Bandwidth, &DiskDocument::throughput>(
-            "throughput", "The write throughput, such as 250MB/s. The machine may sustain less. Default: by type and size."),
+            "throughput", "The write throughput, such as 250MB/s. The machine may sustain less. Default: depends on the type and size."),
     };
     return all;
   }
@@ -138,12 +141,12 @@ struct Table<OwnMachineDocument> {
   static Fields<OwnMachineDocument> fields() {
     using D = OwnMachineDocument;
     static constexpr Field<D> all[]{
-        required<Integer<1, 1024>, &D::cores>("cores", "Its vCPUs, or hardware threads."),
+        required<Integer<1, 1024>, &D::cores>("cores", "The number of vCPUs (hardware threads)."),
         required<Bytes, &D::memory>("memory", "Its memory."),
         optional_field<Real<10, 100'000>, &D::speed>(
-            "speed", "The speed of a vCPU, relative to that of an m6i. Default, an assumption: 0.78, with a range up to 1.48."),
+            "speed", "The speed of a vCPU relative to an AWS m6i. Default: 0.78, with an uncertainty range up to 1.48 (assumption)."),
         optional_field<Bandwidth, &D::network>("network", "The bandwidth in each direction. Default: no limit."),
-        optional_field<MonthlyPrice, &D::price>("price", "Its price, such as 250 EUR/month. Default: that of the price catalogue."),
+        optional_field<MonthlyPrice, &D::price>("price", "The price of one machine, such as 250 EUR/month. Default: from the price catalogue."),
     };
     return all;
   }
@@ -155,15 +158,15 @@ struct Table<PoolDocument> {
   static Fields<PoolDocument> fields() {
     static constexpr Field<PoolDocument> all[]{
         required<List<Sited<PlaceName>, 1, Single::allowed>, &PoolDocument::zones>(
-            "zones", "The zones of the nodes, such as 'us-east-1/a' or 'us-east-1/*'. Nodes are distributed over them in turn."),
+            "zones", "The zones of the nodes, such as 'us-east-1/a' or 'us-east-1/*'. Nodes are assigned to them round-robin."),
         required<Integer<1, 10'000>, &PoolDocument::nodes>("nodes", "The number of nodes in all zones together."),
         optional_field<Name, &PoolDocument::type>(
             "type",
-            "The machine type, of the provider or under topology.machines. It determines cores, network and price. Default: four cores, without a "
-            "price."),
-        optional_field<Integer<1, 1024>, &PoolDocument::cores>("cores", "The vCPUs of each node. Default: those of the type."),
-        optional_field<Bytes, &PoolDocument::memory>("memory", "The memory of each node. Default: that of the type."),
-        optional_field<MonthlyPrice, &PoolDocument::price>("price", "The price of each node, such as 250 EUR/month. Default: that of the type."),
+            "The machine type. Use one of the provider's types, or one defined under topology.machines. It determines "
+            "the cores, the network bandwidth and the price. Default: four cores, without a price."),
+        optional_field<Integer<1, 1024>, &PoolDocument::cores>("cores", "The vCPUs of each node. Default: from the machine type."),
+        optional_field<Bytes, &PoolDocument::memory>("memory", "The memory of each node. Default: from the machine type."),
+        optional_field<MonthlyPrice, &PoolDocument::price>("price", "The price of each node, such as 250 EUR/month. Default: from the machine type."),
         field<Object<DiskDocument>, &PoolDocument::disk>("disk", "{}", "", "The disk of each node."),
         optional_field<Named<OrOff<Object<ModeDocument>>>, &PoolDocument::faults>(
             "faults",
@@ -181,13 +184,15 @@ Fields<TopologyDocument> Table<TopologyDocument>::fields() {
       optional_field<List<Object<DistanceDocument>>, &TopologyDocument::distances>(
           "distances", "Round-trip times that the catalogue does not have, or that differ from it."),
       optional_field<List<Sited<PlaceName>>, &TopologyDocument::assumed_regions>(
-          "assumedRegions", "The regions that an import has made up. Their round trips rule no design out, unless 'distances' gives them."),
+          "assumedRegions",
+          "The placeholder regions that an import assumed. No design is rejected because of "
+          "their round-trip times, unless 'distances' gives these times."),
       optional_field<Named<Object<OwnMachineDocument>>, &TopologyDocument::machines>(
-          "machines", "Your own machine types, by name. They replace those of the catalogue that have the same name."),
+          "machines", "Your own machine types, by name. They override catalogue types of the same name."),
       required<Named<Object<PoolDocument>>, &TopologyDocument::pools>("nodePools", "Groups of equal machines, by name."),
       field<Enum<Clients>, &TopologyDocument::clients>("clients", "inside", "assumption: workers and applications run next to the brokers",
-                                                       "Where the clients are. 'outside': they come through the internet or a public load balancer, "
-                                                       "so faults with the effect cut-clients count as downtime."),
+                                                       "Where the clients run. With 'outside', they connect through the internet or a public "
+                                                       "load balancer, so faults with the effect cut-clients count as downtime."),
   };
   return all;
 }

@@ -18,22 +18,24 @@ struct Table<IncidentColumns> {
         optional_field<Text, &C::end>("end", "The column with the end of a fault. Default: end, or a usual name such as resolved_at."),
         optional_field<List<Text, 1, Single::allowed>, &C::element>(
             "element",
-            "The column or label with the element that failed. Several name it together. Default: element, or a usual name such as host or pod."),
+            "The column or label that names the failed element. If you give several, their values "
+            "are combined. Default: element, or a usual name such as host or pod."),
         optional_field<List<Text, 1, Single::allowed>, &C::cause>(
-            "cause", "The column with the cause. Of several columns, the first that is not empty counts. Default: cause, if the file has it."),
-        optional_field<Text, &C::duration>("duration", "The column with the length of a fault, such as 4h 30m, in place of its end."),
+            "cause", "The column with the cause. If you give several columns, the first non-empty one is used. Default: cause, if the file has it."),
+        optional_field<Text, &C::duration>("duration", "The column with the length of a fault, such as 4h 30m, if the log has no end time."),
         optional_field<Enum<Dates>, &C::dates>(
             "dates",
-            "How to read dates that could mean two days, such as 03/04/2025. day-numbers: as spreadsheets number days. "
-            "A unit: times are numbers of this unit. Default: as the log shows."),
-        optional_field<Enum<DecimalMark>, &C::decimal>(
-            "decimal", "The decimal mark of a column whose numbers, such as 1.250, leave it open. Default: as the log shows."),
+            "How to read ambiguous dates, such as 03/04/2025. Use 'day-numbers' for the serial day numbers of spreadsheets. "
+            "Give a time unit if the times are plain numbers in that unit. Default: detected from the log."),
+        optional_field<Enum<DecimalMark>, &C::decimal>("decimal",
+                                                       "The decimal mark for ambiguous numbers, such as 1.250. Default: detected from the log."),
         optional_field<Text, &C::time_format>("timeFormat",
                                               "The format of times, as in '%m/%d/%Y %H:%M'. Default: ISO 8601, usual dates, or seconds."),
-        optional_field<Text, &C::open_until>("openUntil", "Until when faults without an end count. Default: each fault in a table needs an end."),
+        optional_field<Text, &C::open_until>("openUntil",
+                                             "The end time to use for faults that have none. Default: each fault in a table needs an end."),
         optional_field<Text, &C::duration_unit>("durationUnit",
-                                                "The unit of lengths that are bare numbers, such as min. Default: the unit in the column's name."),
-        optional_field<Enum<MissingSamples>, &C::gaps>("gaps", "What missing samples of a Prometheus query count as. Default: unknown."),
+                                                "The unit of durations that are plain numbers, such as min. Default: the unit in the column's name."),
+        optional_field<Enum<MissingSamples>, &C::gaps>("gaps", "How to treat missing samples in a Prometheus query. Default: unknown."),
     };
     return all;
   }
@@ -71,21 +73,23 @@ struct Table<TraceDocument> {
     using D = TraceDocument;
     static constexpr Field<D> all[]{
         required<Text, &D::file>(
-            "file", "A table in CSV, a list of incidents in JSON, or a range query of Prometheus. Its path is relative to the scenario's."),
-        field<Enum<failure::Scope>, &D::scope>("scope", "node", "most logs of outages are about machines",
-                                               "What the elements of the trace are. A log that names none is about the cluster."),
+            "file", "A CSV table, a JSON list of incidents, or the result of a Prometheus range query. The path is relative to the scenario."),
+        field<Enum<failure::Scope>, &D::scope>(
+            "scope", "node", "most logs of outages are about machines",
+            "The kind of element that the trace records. A log that names no elements describes the whole cluster."),
         field<Enum<failure::Effect>, &D::effect>("effect", "stop", "the most common effect", "What each fault does to its element."),
-        field<Enum<Trace::Elements>, &D::elements>(
-            "elements", "named", "names are unambiguous",
-            "named: the trace uses the names of the scenario. in-order: the first element in the trace is the first node of the scenario, and so on. "
-            "first: the same, but elements beyond the number of nodes are ignored."),
+        field<Enum<Trace::Elements>, &D::elements>("elements", "named", "names are unambiguous",
+                                                   "How the trace's elements are mapped to the scenario. With 'named', the trace uses the scenario's "
+                                                   "names. With 'in-order', the first element in the trace becomes the first node, and so on. "
+                                                   "'first' does the same, but ignores elements beyond the number of nodes."),
         field<Flag, &D::rotate>("rotate", "false", "keeps the recorded order",
-                                "'true': each replication begins at a random time of the trace and continues with its start after its end."),
+                                "Whether each replication starts at a random time in the trace and wraps around at its end."),
         optional_field<Object<IncidentColumns>, &D::columns>("columns", "The columns of the file."),
-        optional_field<Conditions, &D::where>(
-            "where", "Values that a record must have to be replayed, by column. A list allows several. Default: all records are replayed."),
+        optional_field<Conditions, &D::where>("where",
+                                              "Values that a record must have to be replayed, by column. Give a list to "
+                                              "allow several values. Default: all records are replayed."),
         optional_field<PositiveTime, &D::window>(
-            "window", "How long the log covers, including the time without faults. Default: from its first to its last record or sample."),
+            "window", "The period that the log covers, including the time without faults. Default: from its first to its last record or sample."),
     };
     return all;
   }

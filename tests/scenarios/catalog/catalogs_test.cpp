@@ -223,7 +223,7 @@ TEST(Catalogues, AreReadAsStrictlyAsScenarios) {
   const std::string head = "apiVersion: nines/v1\nkind: ";
   EXPECT_EQ(refusal({{"a", head + "Fault\n"}}), "2:7: 'Fault' is no kind of catalogue; did you mean 'Faults'?\n");
   EXPECT_EQ(refusal({{"a", "apiVersion: nines/v1\n"}}),
-            "1:1: '' is no kind of catalogue; there are Profile, Distances, Disks, Machines, Faults, Prices, Services, Chart, Client\n");
+            "1:1: '' is no kind of catalogue; the choices are Profile, Distances, Disks, Machines, Faults, Prices, Services, Chart, Client\n");
   EXPECT_EQ(refusal({{"a", "a: [\n"}}), "2:1: not valid YAML: a '[' without its ']'\n");
   EXPECT_EQ(
       refusal(
@@ -232,7 +232,7 @@ TEST(Catalogues, AreReadAsStrictlyAsScenarios) {
   EXPECT_EQ(refusal({{"a", head + "Disks\nmetadata: {name: d}\ndisks:\n  x: {fsync: {exponential: {mean: 1ms}}, source: me}\n"}}),
             "5:14: an fsync law needs a max\n");
   EXPECT_EQ(refusal({{"a", head + "Prices\nmetadata: {name: p}\ncurrency: dollar\nsources: {}\n"}}),
-            "4:11: expected a currency of three capitals such as 'USD', not 'dollar'\n");
+            "4:11: expected a three-letter currency code such as 'USD', not 'dollar'\n");
 }
 
 TEST(Catalogues, ADistanceLiesBetweenTwoRegionsOnce) {

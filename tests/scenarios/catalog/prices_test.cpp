@@ -166,9 +166,9 @@ TEST(PriceCatalogues, AreRefusedWithTwoPricesForOneThing) {
 
 TEST(PriceCatalogues, AreRefusedWithPricesThatAreNone) {
   EXPECT_EQ(refusal("services: [{name: s, per: week, price: 1, source: list}]\n"),
-            "7:27: 'week' is not known here; there are hour, month, year, GB, GiBMonth, thousand, GiB\n");
+            "7:27: 'week' is not known here; the choices are hour, month, year, GB, GiBMonth, thousand, GiB\n");
   EXPECT_EQ(refusal("services: [{name: s, per: hour, price: -1, source: list}]\n"),
-            "7:40: expected a decimal number from 0 on, with six decimals at most, such as '0.192', not '-1'\n");
+            "7:40: expected a non-negative number with at most six decimals, such as '0.192', not '-1'\n");
   EXPECT_EQ(refusal("services: [{name: s, per: hour, price: {}, source: list}]\n"), "7:40: expected a price, or prices by region\n");
   EXPECT_EQ(refusal("disks: [{type: d, tiers: [{size: 2Gi, perMonth: 1}, {size: 1Gi, perMonth: 1}], source: list}]\n"), "7:60: tiers ascend\n");
 }

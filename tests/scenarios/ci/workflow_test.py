@@ -148,7 +148,7 @@ assert "::error file=" in said and "| replicas |" in summary, said
 
 # The folder also holds a sweep, which the batch skips.
 said, reports, summary = check("github-batch.yml", HARMLESS, 0)
-assert "| architecture/cluster.yaml | ✓ met |" in summary and "Skipped: 1 file" in summary and "::error" not in said, summary
+assert "| architecture/cluster.yaml | ✓ met |" in summary and "Skipped 1 file" in summary and "::error" not in said, summary
 said, reports, summary = check("github-batch.yml", BROKEN_PROMISE, 4)
 assert "::error file=architecture/cluster.yaml,line=" in said and "<failure" in reports["nines-batch.xml"], said
 print("the workflows do what they say")

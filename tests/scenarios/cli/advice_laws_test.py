@@ -160,7 +160,7 @@ def promises_hold(needs, advice):
 def no_option_has_a_lower_total(advice):
     if abs(advice.total - advice.metrics["cost.total_year"]["value"]) > 0.5:
         yield "the total is not that of the written scenario"
-    has_won_tie = any("but that is less safe" in line for line in advice.json["answer"])
+    has_won_tie = any("but that option is less safe" in line for line in advice.json["answer"])
     for row in advice.rows("totals"):
         if row["fits"] == "yes" and row["total"] < advice.total * (1 - TIE * has_won_tie) - 0.5:
             yield f"{row['option']} has a total of {row['total']:.0f}, and the advice one of {advice.total:.0f}"

@@ -11,13 +11,13 @@ flat() {
 # A call for brokers alone keeps its exit code, and says what it leaves out.
 expect 0 "brokers alone" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --write brokers.yaml --full
 for text in "assumed to have one task. With ten" "more than the budget of 600 USD" "Whole bill" "Not included the licence" "log in 99." \
-  "It has 1 broker, 1 partition"; do flat "$text"; done
+  "It uses 1 broker, 1 partition"; do flat "$text"; done
 expect 4 "the same budget for everything" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --whole --write whole.yaml
 flat "The budget is too small"
 
 # Where only a design without margin fits, it is advised with a warning.
 expect 0 "no margin" "$NINES" advise --region us-east-1 --load 200/s --machine m6i.xlarge --only brokers=3 --write tight.yaml
-flat "This design has no margin"
+flat "This design has no safety margin"
 
 # Cities, currencies and areas.
 expect 0 "Germany" "$NINES" advise --full --region Frankfurt --data-in DE --load 5M/year --busiest-day 150k --tasks 10 --budget '2,500 EUR' \
@@ -64,7 +64,7 @@ machines:
   vm: {cores: 4, memory: 16GiB, price: 120 EUR/month}
 END
 expect 0 "own sites" "$NINES" advise plan/sites.yaml --write sites.yaml -o sites.h5 --full
-for text in "Take 4 brokers in berlin and hamburg" "order: 1.2 tasks" "One site?" "A warm standby?" "Three sites?" "that needs camunda-8.10"; do flat "$text"; done
+for text in "Run 4 brokers in berlin and hamburg" "order: 1.2 tasks" "One site?" "A warm standby?" "Three sites?" "that needs camunda-8.10"; do flat "$text"; done
 cp plan/sites.yaml needs.yaml
 rm -r plan
 expect 0 "without the files" "$NINES" advise --from sites.h5 --write again.yaml

@@ -7,7 +7,7 @@ from advised_values import CLOUD, THREE, TWO_REGIONS, advise, check_import, nine
 
 with tempfile.TemporaryDirectory() as name:
     folder = pathlib.Path(name)
-    for words, message in (("--profile etcd-3.5", "the profile is etcd-3.5"), ("--profile camunda-8.7", "it knows the charts of camunda-8.8"),
+    for words, message in (("--profile etcd-3.5", "the profile is etcd-3.5"), ("--profile camunda-8.7", "it supports the charts of camunda-8.8"),
                            ("--platform vm", "needs the platform kubernetes"), ("--write values.yaml", "name the same file")):
         assert message in nines(folder, f"advise {CLOUD} --helm values.yaml {words}", code=2).stderr, words
         assert not list(folder.iterdir()), "a refusal before the search writes nothing"

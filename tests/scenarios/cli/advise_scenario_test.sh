@@ -25,7 +25,7 @@ advises() {
   shift 2
   expect "$code" "advise $file $*" "$NINES" advise "$file" --machine m6i.xlarge --only brokers=3 --only copies=3 --only zones=3 "$@"
 }
-downtime() { sed -n 's/^ *Availability .*%: \(.*\) of downtime a year\( (range [0-9.,]* to [0-9.,]*\)\{0,1\}.*/\1\2/p' out; }
+downtime() { sed -n 's/^ *Availability .*%: \(.*\) of downtime a year\( (range [0-9.,]* [a-z]* to [0-9.,]* [a-z]*\)\{0,1\}.*/\1\2/p' out; }
 # agrees FILE OPTION...: the file meets its expectations, with the downtime and the range of the last advice.
 agrees() {
   advised=$(downtime)
@@ -76,7 +76,7 @@ expect 0 "its page" "$NINES" report two.h5 -o two.html
 [ -n "$cost" ] || fail "the advice has no cost"
 for text in "for both clusters at once" '"words":"a: ' '"words":"b: ' "$cost a month"; do says two.html "$text"; done
 expect 4 "too small for the other cluster" "$NINES" advise two.yaml --cluster b --machine m6i.large --only brokers=3 --only partitions=3 --write new.yaml
-says out "a: The cluster carries its load of 170/s only"
+says out "a: The cluster sustains its load of 170/s only"
 expect 3 "an unknown cluster" "$NINES" advise two.yaml --cluster c
 
 # Two regions recover in minutes only while people are on call. Three regions would do, but not with this release.
@@ -94,7 +94,7 @@ set -- advise --region eu-central-1 --load 120/s --machine m6g.large --only regi
 expect 0 "three zones" "$NINES" "$@"
 named=$(($(price) - $(sed -n 's/.*One zone? *Saves \([0-9]*\) USD.*/\1/p' out | sort -u)))
 tr -s ' \n' ' ' <out >line
-says line "To get it, add --zones 1."
+says line "To choose it, add --zones 1."
 expect 0 "one zone" "$NINES" "$@" --zones 1
 [ $((($(price) - named) / 2)) = 0 ] || fail "one zone was said to cost $named"
 

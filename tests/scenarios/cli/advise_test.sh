@@ -4,7 +4,7 @@
 
 # Brokers alone, over at least 20,000 designs.
 expect 0 "Frankfurt" "$NINES" advise --load 200/s --uptime 99.95% --budget 3000 --cloud aws --region eu-central-1 -o designs.h5 --full
-for text in "Take 3 brokers in 3 zones of eu-central-1" "but needs 6 machines instead of 3" "99.95 % availability" "One zone?" "the advice changes if " "Next: nines explain advice.yaml"; do says out "$text"; done
+for text in "Run 3 brokers in 3 zones of eu-central-1" "but needs 6 machines instead of 3" "99.95 % availability" "One zone?" "the advice changes if " "Next: nines explain advice.yaml"; do says out "$text"; done
 [ "$(sed -n 's/.*from \([0-9,]*\) designs.*/\1/p' out | tr -d ,)" -ge 20000 ] || fail "fewer than 20,000 designs"
 expect 0 "its own expectations" "$NINES" run advice.yaml --replications 200
 says advice.yaml "demand_met >= 99.95%"
@@ -31,7 +31,7 @@ says out "It misses the minimum of 3 zones"
 # Each region of Hetzner has one zone.
 expect 0 "Hetzner" "$NINES" advise --cloud hetzner --region falkenstein --profile camunda-8.10 --load 20,000/day --tasks 5 --write hetzner.yaml
 says out "Recommended: 3 regions"
-says out "Hetzner's prices are those of 2024"
+says out "Hetzner's prices date from 2024"
 expect 0 "its file" "$NINES" run hetzner.yaml --method exact --enforce
 expect 0 "its bill" "$NINES" cost hetzner.yaml
 grep -q "no price" out && fail "a part of the bill has no price"

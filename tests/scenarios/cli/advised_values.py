@@ -61,7 +61,7 @@ def summary(scenario):
 def check_import(folder, design, words=""):
     """Returns the imported scenario."""
     warnings = nines(folder, f"import helm -f values.yaml {words}")
-    expected = "Keycloak's PostgreSQL runs once|the loss of the region|is taken for a region"
+    expected = "Keycloak's PostgreSQL has only one instance|the loss of the region|is treated as a region"
     if summary(design)["disk"][0] == "local-nvme":
         expected += "|keeps its volumes on the nodes"
     assert all(re.search(expected, line) for line in warnings.stderr.splitlines() if "warning" in line), warnings.stderr

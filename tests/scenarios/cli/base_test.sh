@@ -8,13 +8,13 @@ fast="--gate --replications 2 --years 0.01 --jobs 1 --set catalogs.faults=none" 
 GIT_CEILING_DIRECTORIES=$scratch expect 8 "no repository" "$NINES" compare team/ci/cluster.yaml --base main
 in_git
 expect 8 "an unknown revision" "$NINES" compare ci/cluster.yaml --base mian
-says err "git knows no revision 'mian'"
+says err "git cannot find the revision 'mian'"
 expect 2 "a revision like an option" "$NINES" compare ci/cluster.yaml --base=--all
 says err "cannot begin with '-'"
 expect 2 "two scenarios" "$NINES" compare ci/cluster.yaml ci/cluster.yaml --base main
 expect 2 "a built-in scenario" "$NINES" compare camunda-three-zones --base main
 expect 8 "no git" env PATH=/nowhere "$NINES" compare ci/cluster.yaml --base main
-says err "needs the program git"
+says err "--base needs git"
 
 sed -i 's/8\.9\.3/8.9.4/; 1i # A comment.' deploy/values.yaml
 expect 0 "a comment and a patch release" "$NINES" compare ci/cluster.yaml --base main $fast

@@ -132,9 +132,9 @@ class Files(InAFolder):
 
     def test_options_of_a_single_run_and_of_a_batch_are_told_apart(self):
         self.assertIn("needs a single scenario", self.call("run", "a", "b", "--helm", "values.yaml", code=2).stderr)
-        self.assertIn("is for a batch", self.call("run", "etcd-three-zones", "--resume", "-o", "a.h5", code=2).stderr)
+        self.assertIn("applies only to a batch", self.call("run", "etcd-three-zones", "--resume", "-o", "a.h5", code=2).stderr)
         self.write("in", {"a.json": json.dumps(yaml.safe_load(SMALL))})
-        self.assertIn("would replace", self.call("run", "in", "-o", "in/a.json", code=2).stderr)
+        self.assertIn("would overwrite", self.call("run", "in", "-o", "in/a.json", code=2).stderr)
         script = self.call("submit", "in", "etcd-three-zones", *EXACT, "--engine", "slurm", "--shards", "2", "-o", "all.h5").stdout
         self.assertIn("exec nines run in etcd-three-zones --method exact -o all.h5 --resume", script)
 
@@ -186,7 +186,7 @@ class Formats(InAFolder):
 
     def test_a_time_limit_is_reported(self):
         self.write("in", {"a.yaml": SMALL})
-        self.assertRegex(self.call("run", "in", "--replications", "1000000", "--max-time", "10ms").stdout, "Stopped +in/a.yaml: --max-time was up")
+        self.assertRegex(self.call("run", "in", "--replications", "1000000", "--max-time", "10ms").stdout, "Stopped +in/a.yaml: --max-time ran out")
 
     def check_python(self):
         with warnings.catch_warnings(record=True) as warned:
@@ -224,7 +224,7 @@ class Resuming(InAFolder):
         self.call(*words, "--shard", "1/2")
         self.write("in", {"slurm-1_2.out": "", "b.yaml": MISSED})
         self.call(*words, "--shard", "2/2")
-        self.assertIn("shards 1 and 2 have not read the same in/b.yaml", self.call("merge", "all.json", code=8).stderr)
+        self.assertIn("shards 1 and 2 read different versions of in/b.yaml", self.call("merge", "all.json", code=8).stderr)
         os.remove("in/slurm-1_2.out")
         self.call(*words, "--shard", "1/2")
         self.assertIn("2 scenarios: 1 met, 1 not met", self.call("merge", "all.json", code=4).stdout)

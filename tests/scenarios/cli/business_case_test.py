@@ -68,7 +68,7 @@ class BusinessCase(unittest.TestCase):
     def test_of_totals_that_tie_the_safer_design_is_advised(self):
         call = "advise one.yaml --machine m6i.large --only regions=1 --downtime-cost "
         even = amount("more than # USD", self.nines(call + "1USD"))
-        self.assertIn("but that is less safe", self.nines(f"{call}{0.99 * even:.0f}USD"))
+        self.assertIn("but that option is less safe", self.nines(f"{call}{0.99 * even:.0f}USD"))
 
     def test_a_comparison_has_one_currency_and_one_price_of_downtime(self):
         text = (self.folder / "three.yaml").read_text()
@@ -80,7 +80,7 @@ class BusinessCase(unittest.TestCase):
         self.nines("run three.yaml --method exact -o three.json")
         for other in ("three.yaml", "three.json"):
             said = self.nines(f"compare one.yaml {other} --method exact")
-            self.assertIn("do not put the same price on downtime", said)
+            self.assertIn("assume different costs of downtime", said)
             self.assertNotIn("Recommended", said)
 
     def test_a_batch_shows_the_totals(self):
@@ -93,7 +93,7 @@ class BusinessCase(unittest.TestCase):
 
     def test_larger_disks_are_advised_from_their_break_even_on(self):
         call = "advise --region frankfurt --machine m7i.xlarge --only regions=1 --only brokers=3 --only partitions=3 --downtime-cost "
-        even = amount(r"with disks of \d+ GiB\..*less than # USD, the total is lowest with the option “Disks of", self.nines(call + "100000"))
+        even = amount(r"with disks of \d+ GiB\..*less than # USD, the total cost is lowest with the option “Disks of", self.nines(call + "100000"))
         self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"type m7i.xlarge\. .*more than .* with the option “Disks of")
 
     def test_a_sweep_recommends_the_lowest_total_and_writes_the_lowest_bill(self):
@@ -102,16 +102,16 @@ class BusinessCase(unittest.TestCase):
         self.assertRegex((self.folder / "best.yaml").read_text(), "brokers: 1")
 
     def test_an_advice_agrees_with_compare_and_its_paper_answers_first(self):
-        self.assertIn("Take 3 members in 3 zones", self.nines("advise one.yaml --machine m6i.large -o advice.md"))
+        self.assertIn("Run 3 members in 3 zones", self.nines("advise one.yaml --machine m6i.large -o advice.md"))
         self.nines(COMPARE + " -o compared.md")
         on_call = [self.metrics(f"three.yaml --method exact --set operations.coverage={hours}")["cost.total_year"]["value"] for hours in ("8x5", "24x7")]
         for name in ("advice.md", "compared.md"):
             first_page, later_pages = (self.folder / name).read_text().replace("\\", "").split("## The installation")
-            for words in ("without downtime", "Break-even", "| Zone fails |", "You can promise", "8x5"):
+            for words in ("excluding the cost of downtime", "Break-even", "| Zone fails |", "You can promise", "8x5"):
                 self.assertIn(words, first_page, name)
             self.assertIn("on call around the clock", later_pages, name)
             self.assertNotIn("draws", first_page)
-            self.assertAlmostEqual(amount("and # USD with the expected", first_page) / on_call[0], 1, delta=0.01)
+            self.assertAlmostEqual(amount("expected failed requests, the total is # USD", first_page) / on_call[0], 1, delta=0.01)
             self.assertAlmostEqual(amount("worth # USD", later_pages) / (on_call[0] - on_call[1]), 1, delta=0.05)
 
     def test_an_advice_names_the_keep_alive_that_its_zones_need(self):
@@ -122,9 +122,9 @@ class BusinessCase(unittest.TestCase):
 
     def test_wrong_terms_are_refused(self):
         self.assertIn("--downtime-cost", self.nines("advise --region frankfurt --business-hours 8x5", 2))
-        self.assertIn("for an hour", self.nines("advise --region frankfurt --downtime-cost 4000EUR/month", 2))
+        self.assertIn("an hourly amount", self.nines("advise --region frankfurt --downtime-cost 4000EUR/month", 2))
         self.assertIn("Mon-Fri 8-18", self.nines("run one.yaml --set operations.businessHours=nights", 3))
-        self.assertIn("no rate of XYZ", self.nines("validate one.yaml --set 'operations.downtimeCost=1 XYZ/h'"))
+        self.assertIn("no exchange rate for XYZ", self.nines("validate one.yaml --set 'operations.downtimeCost=1 XYZ/h'"))
 
 
 if __name__ == "__main__":

@@ -139,7 +139,7 @@ class Claims(unittest.TestCase):
 
     def test_wrong_growth_and_platforms_are_refused(self):
         for options, words in (("--region paris --growth 40", "such as 40%"), ("--region paris --platform vm,ecs", "openshift"),
-                               ("camunda-three-zones --growth 40%", "give the future load")):
+                               ("camunda-three-zones --growth 40%", "set the future load")):
             self.assertIn(words, self.nines(["advise", *options.split()], (2,)))
 
 

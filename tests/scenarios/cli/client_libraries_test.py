@@ -92,7 +92,7 @@ class ClientLibraries(unittest.TestCase):
         self.write("camunda-8.9")
         said = self.text("run c.yaml --method exact")
         self.assertIn("Clients assumed: Java client (REST), via a Service", said)
-        self.assertRegex(said, r"Lost node: \d+ % of job workers get no job for 2\.\d min")
+        self.assertRegex(said, r"After losing a node, \d+ % of job workers stall for 2\.\d min")
         self.write("nats-2.14", "library: nats-go")
         self.assertIn("Clients nats.go; assumed: PingInterval 2 min", self.text("run c.yaml --method exact"))
 
@@ -100,7 +100,7 @@ class ClientLibraries(unittest.TestCase):
         for profile, warns in (("camunda-8.9", True), ("nats-2.14", False)):
             self.write(profile, "keepAlive: 20s")
             self.assertEqual(self.figures()["loss.node.seconds"], 20)
-            self.assertEqual("cannot be set to leave" in self.text("validate c.yaml"), warns)
+            self.assertEqual("cannot be configured to leave" in self.text("validate c.yaml"), warns)
 
     def test_each_proposed_setting_is_accepted_and_gives_its_stated_time(self):
         for profile, client in (("etcd-3.6", "library: etcd-go"), ("nats-2.14", ""), ("rabbitmq-4", ""), ("camunda-8.9", "")):
@@ -113,7 +113,7 @@ class ClientLibraries(unittest.TestCase):
                     self.assertAlmostEqual(max(figures["loss.node.seconds"], figures.get("loss.node.worker_wait", 0)), row["after"])
                     self.assertLess(row["after"], row["before"])
         self.write("consul-1")
-        self.assertIn("none known", self.text("explain c.yaml"))
+        self.assertIn("No known setting shortens this", self.text("explain c.yaml"))
 
     def test_mistakes_are_named_with_what_would_be_right(self):
         for profile, client, code, words in (
@@ -135,7 +135,7 @@ class ClientLibraries(unittest.TestCase):
         self.call("run a.yaml --method exact")
         for setting in ("cluster.client.via.failsOverAfter=2min", "cluster.client={via: {failsOverAfter: 30s}}"):
             self.call("run a.yaml --method exact", setting, codes=(4,))
-        self.assertIn("none known", self.text(call + "--rto 30s", codes=(4,)))
+        self.assertIn("no known setting makes clients recover fast enough", self.text(call + "--rto 30s", codes=(4,)))
 
     def test_clients_wait_for_their_address_after_the_loss_of_a_region(self):
         for settings in ((), ("cluster.client.via.kind=proxy",)):
@@ -156,7 +156,7 @@ class ClientLibraries(unittest.TestCase):
         (self.folder / "c.yaml").rename(self.folder / "base.yaml")
         self.write("camunda-8.9", "via: {removesAfter: 10min}")
         gate = "compare base.yaml c.yaml --method exact --policy safety --enforce"
-        self.assertIn("at a dead server", self.text(gate, codes=(7,)))
+        self.assertIn("for a dead server", self.text(gate, codes=(7,)))
         self.call(gate + " --confirm change:client-waits")
 
     def test_a_product_without_a_usual_library_is_advised_one(self):
@@ -172,7 +172,7 @@ class ClientLibraries(unittest.TestCase):
             wait = self.json("run c.yaml --method exact")["metrics"]["loss.node.seconds"]
             self.assertGreater(wait["high"], removed_s)
             self.assertEqual(" for over " in self.text("run c.yaml --method exact"), is_bound)
-        self.assertIn("its clients wait over 31 s", self.text("explain c.yaml"))
+        self.assertIn("Dead server clients wait over 31 s", self.text("explain c.yaml"))
 
 
 if __name__ == "__main__":

@@ -135,10 +135,10 @@ class Clients(unittest.TestCase):
 
     def test_explain_proposes_a_shorter_keep_alive(self):
         said = self.text("explain nats-three-zones")
-        self.assertRegex(said, r"set PingInterval to 20 s; avoids \d+ % of the failed requests")
+        self.assertRegex(said, r"set PingInterval to 20 s\. This avoids \d+ % of the failed requests")
 
     def test_explain_names_tokens(self):
-        self.assertRegex(self.text("explain camunda-separate-programs"), r"Best change let tokens last 1 h")
+        self.assertRegex(self.text("explain camunda-separate-programs"), r"Best change make tokens valid for 1 h")
 
     def test_the_method_for_rare_events_knows_lost_quorums(self):
         self.text("run camunda-three-zones --method rare", "expect=[requests.succeeded >= 99.99%]", code=4)
@@ -149,14 +149,14 @@ class Clients(unittest.TestCase):
             with self.subTest(call):
                 said = self.text("advise --full " + call)
                 self.assertNotRegex(said, r"Better\? Yes: [^.]*one zone")
-                self.assertRegex(said, r"One zone\? [^?]*(adds [^?]* of downtime|(more|times as many) requests fail)")
+                self.assertRegex(said, r"One zone\? [^?]*(adds [^?]* of downtime|(more|times as many) failed requests)")
 
     def test_replicas_on_two_nodes_are_assumed_to_stay_apart(self):
         self.write(CAMUNDA + ", nodePool: nodes, components: {connectors: {replicas: 2, nodePool: programs}}")
         for nodes in (2, 3):
             pool = f"topology.nodePools.programs={{zones: us-east-1/*, nodes: {nodes}, type: m6i.xlarge}}"
             for option in ("", "--full", "--format markdown"):
-                self.assertEqual("kept apart" in self.text(f"run c.yaml --method exact {option}", pool), nodes == 2, option)
+                self.assertEqual("assumed to run on different nodes" in self.text(f"run c.yaml --method exact {option}", pool), nodes == 2, option)
 
     def test_a_separate_gateway_moves_in_every_release(self):
         for release in ("8.7", "8.9", "8.10"):
@@ -168,7 +168,7 @@ class Clients(unittest.TestCase):
         run = "run camunda-two-regions --method exact --full"
         text = self.text(run, components % 1, "operations.failover={}", "expect=[rto <= 1day]")
         self.assertIn("Region stops outbound connectors and inbound connectors", text)
-        self.assertIn("inbound connectors, whose programs run in one region", text)
+        self.assertIn("inbound connectors, whose services run in one region", text)
         self.assertNotIn("Region stops", self.text(run, components % 2, "operations.failover={}"))
 
     def test_an_advice_names_weak_functions_and_doubles_programs(self):

@@ -32,15 +32,15 @@ says joined "etcd-five-nodes: 290 USD more than etcd-three-zones. It loses its q
 grep -qE "partitions|ranking|saves" out && fail "the board has a difference that does not exist, or a ranking of equal figures"
 expect 0 "three members or five, in full" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q --full
 tr -s ' \n' ' ' <out >joined
-says joined "Both are down about"
-says joined "a month less; but it is less safe: it tolerates 1 failed member instead of 2 failed members."
+says joined "Both are down for about"
+says joined "a month less. However, it is less safe: it tolerates 1 failed member instead of 2 failed members."
 says out "Zone fails"
 grep -qE "partitions|The ranking" out && fail "a difference that does not exist, or a ranking of equal figures"
 expect 0 "a price of downtime" "$NINES" compare camunda-single-zone camunda-three-zones --method exact -q --full
 tr -s ' \n' ' ' <out | grep -qE "costs you more than [0-9],?[0-9][0,]* USD" || fail "the break-even price has more than two digits"
 
 expect 2 "one alone" "$NINES" compare priced.yaml
-says err "two or more"
+says err "at least two scenarios"
 expect 2 "a format without a meaning" "$NINES" compare priced.yaml larger.yaml --format jsonl
 expect 8 "a file that is not there" "$NINES" compare priced.yaml nowhere.yaml
 finish

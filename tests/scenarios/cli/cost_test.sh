@@ -23,7 +23,7 @@ YAML
 expect 0 "the golden bill" "$NINES" cost golden.yaml --as-of 2024-08-01
 says out "golden: 1,213 USD a month"
 says out "Machines      841 USD: m6i.xlarge, 6 nodes of pool nodes in us-east-1"
-says out "people and licences"
+says out "staff and licences"
 silent err
 expect 0 "the golden bill for programs" "$NINES" cost golden.yaml --format csv -q
 cut -d, -f1 out | sort | uniq -c | tr -s ' ' | tr '\n' ';' >counts
@@ -33,7 +33,7 @@ says counts " 1 category; 1 compute; 3 platform; 3 storage; 1 traffic;"
 cmp -s one two || fail "a bill that depends on the day it is printed"
 expect 0 "all of the golden bill" "$NINES" cost golden.yaml -q --full --as-of 2024-08-01
 for amount in 840.96 73.00 15.36 61.44 98.55 16.42 105.12 2.30; do says out " $amount "; done
-says out "exact arithmetic; prices of 2017-12-18 to 2026-11-01, confidence B"
+says out "exact arithmetic; prices from 2017-12-18 to 2026-11-01, confidence B"
 
 # Ten times the log costs ten times as much for traffic. The other items stay the same.
 expect 0 "ten times the log" "$NINES" cost golden.yaml -q --full --set cluster.load.appends=10000/s
@@ -79,7 +79,7 @@ expect 0 "in euros, at the catalogue's rate" "$NINES" cost golden.yaml -q --full
 says out "golden: 1,098 EUR a month"   # 1,213.16 / 1.1052
 says out "1 USD = 0.904814 EUR on 2026-11-13, by European Central Bank"
 expect 3 "in a currency without a rate" "$NINES" cost golden.yaml -q --currency XAU
-says err "no rate between USD and XAU is known; give one: costs.exchange.XAU"
+says err "no exchange rate between USD and XAU is known; give one: costs.exchange.XAU"
 expect 2 "no currency" "$NINES" cost golden.yaml -q --currency euros
 one_error
 
@@ -88,7 +88,7 @@ expect 0 "stale prices, in short" "$NINES" cost golden.yaml --as-of 2025-06-01
 silent err
 says out "sources are older"
 expect 0 "stale prices" "$NINES" cost golden.yaml --full --as-of 2025-06-01
-says err "the price source 'infracost-ebs' is of 2024-07-01, 335 days before 2025-06-01"
+says err "the price source 'infracost-ebs' dates from 2024-07-01, 335 days before 2025-06-01"
 expect 0 "stale prices, quietly" "$NINES" cost golden.yaml --as-of 2025-06-01 -q
 silent err
 expect 2 "no such day" "$NINES" cost golden.yaml --as-of 2025-02-30
@@ -96,7 +96,7 @@ one_error
 
 # Names that the catalogue does not contain are errors with file and line, and a suggestion.
 expect 3 "an unknown machine" "$NINES" cost golden.yaml -q --set topology.nodePools.nodes.type=m6i.xlarg
-says err "the prices 'aws' know no machine 'm6i.xlarg'; did you mean 'm6i.xlarge'?"
+says err "the price catalogue 'aws' has no machine 'm6i.xlarg'; did you mean 'm6i.xlarge'?"
 sed 's/us-east-1/us-east-9/g' golden.yaml >region.yaml
 expect 3 "an unknown region" "$NINES" cost region.yaml -q
 says err "region.yaml:6:20: error: the prices 'aws' know no region 'us-east-9'; did you mean 'us-east-1'?"

@@ -90,7 +90,7 @@ class DatabaseWriter(unittest.TestCase):
 
     def test_mistakes_are_named(self):
         self.write("zone: eu-central-1/c")
-        self.assertIn("no zone is called 'eu-central-1/c'", self.call("validate c.yaml", code=3))
+        self.assertIn("there is no zone named 'eu-central-1/c'", self.call("validate c.yaml", code=3))
         self.write("regionFailover: none, regionFailoverTakes: 1min")
         self.assertIn("has no effect without a failover", self.call("validate c.yaml"))
         own = "validate c.yaml --set cluster.components.secondaryStorage.runs=process"

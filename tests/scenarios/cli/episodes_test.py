@@ -57,7 +57,7 @@ class Episodes(unittest.TestCase):
         for replications, is_sampled in ((1000, True), (99, False)):
             call = f"run base.yaml --replications {replications} --only-replication 7 --verbose --format json"
             done = subprocess.run([os.environ["NINES"], *call.split()], cwd=self.folder, capture_output=True, text=True)
-            self.assertEqual("no episodes" not in done.stderr, is_sampled, done.stderr)
+            self.assertEqual("not sampled separately" not in done.stderr, is_sampled, done.stderr)
             self.assertNotIn("episodes", json.loads(done.stdout)["metrics"][DOWNTIME]["method"])
 
     def test_intervals_hold_for_odd_durations(self):
@@ -89,7 +89,7 @@ class Episodes(unittest.TestCase):
         for kind in ("yaml", "h5"):
             answer = " ".join(self.nines(f"compare base.{kind} head.{kind} --full").split())
             self.assertIn(f"Least downtime: base, with {base:.0f} min a year", answer)
-            self.assertIn(f"base is down {head - base:.0f} min a year less than head", answer)
+            self.assertIn(f"base has {head - base:.0f} min less downtime per year than head", answer)
 
 
 if __name__ == "__main__":

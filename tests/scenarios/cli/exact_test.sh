@@ -21,7 +21,7 @@ expect 0 "as HDF5" "$NINES" run five.yaml --method exact -o five.h5
 sed '/^faults:/,$d' small.yaml >quiet.yaml
 for kind in table json csv markdown; do
   expect 0 "nothing fails, $kind" "$NINES" run --full quiet.yaml --method exact --format $kind
-  says out "no failure mode is on"
+  says out "no failure mode is enabled"
   grep -v layout.survives_zone out | grep -qiE '[^a-z]inf(inity)?([^a-z]|$)|100 %|99\.9999' && fail "nothing that fails is no certainty ($kind)"
 done
 expect 2 "a replication of no simulation" "$NINES" run quiet.yaml --method exact --only-replication 3
@@ -39,12 +39,12 @@ says out "are approximated"
 { cat five.yaml; echo 'script: [{at: 1h, fault: stop, on: broker-0, for: 1min}]'; } >scripted.yaml
 expect 3 "a script" "$NINES" run scripted.yaml --method exact
 says err "scripted faults"
-says err "cannot express"
+says err "cannot handle this scenario"
 expect 0 "the script is simulated" "$NINES" run --full scripted.yaml --replications 2 --years 0.1
 
 # A simulation also computes the exact quorum losses, and reports whether both results agree.
 expect 0 "both" "$NINES" run --full five.yaml --replications 20
-says out "Self-check: simulation and solution cannot be compared yet"
-says out "quorum exact; beside it"
+says out "Self-check: simulation and analytical result cannot be compared yet"
+says out "quorum exact; the rest:"
 
 finish

@@ -25,7 +25,7 @@ expect 2 "a command that comes later" "$NINES" recommend small.yaml
 expect 2 "no scenario" "$NINES" run
 expect 2 "two scenarios" "$NINES" explain small.yaml small.yaml
 expect 2 "an option of another command" "$NINES" validate small.yaml --seed 2
-says err "validate takes no --seed"
+says err "validate has no option --seed"
 expect 2 "an option twice" "$NINES" run small.yaml --seed 1 --seed 2
 expect 2 "jobs below one" "$NINES" run small.yaml --jobs 0
 expect 2 "a time without a unit" "$NINES" run small.yaml --max-time 60

@@ -3,8 +3,8 @@
 . "$(dirname "$0")/common.sh"
 
 expect 0 "explain" "$NINES" explain --full small.yaml --jobs 2
-for part in " nines: " "Downtime by failure mode" "minimal cut sets" "any 2 of 3 nodes" "No single point of failure." "Birnbaum" "What the answer depends on" \
-  "next half nine" "What survives" "Blast radius" "independent repair"; do says out "$part"; done
+for part in " nines: " "Downtime by failure mode" "minimal cut sets" "any 2 of 3 nodes" "No single point of failure." "Birnbaum" "Sensitivity: each rate and duration" \
+  "another half nine" "What survives" "Blast radius" "repairs are independent"; do says out "$part"; done
 silent err
 cp out first
 expect 0 "explain again" "$NINES" explain --full small.yaml --jobs 1
@@ -33,9 +33,9 @@ says out "Two replicas"
 says out "minutes a year"
 grep -q "minimal cut sets" out && fail "more than the departures is told"
 expect 0 "a reference against itself" "$NINES" explain --full camunda-three-zones --against reference
-says out "Nothing departs from the reference architecture."
+says out "The design follows the reference architecture."
 expect 2 "against something else" "$NINES" explain camunda-three-zones --against camunda-two-zones
-says err "--against knows reference"
+says err "--against accepts reference"
 
 expect 0 "dot" "$NINES" explain camunda-two-regions --format dot
 says out "digraph"
@@ -54,16 +54,16 @@ expect 0 "disks" "$NINES" explain --full disks.yaml
 says_data "chance within a year"
 says_data "node-loss"
 cp first out
-says_data "no mode of this scenario empties a disk"
+says_data "no failure mode wipes a disk"
 
 # Resource costs that are fitted to measurements of the user. From camunda/zeebe-chaos, 2025-07-11: 1.58 cores at 210 instances/s.
 measured='cluster.load={processInstances: 210/s, calibrate: {cpu: [{rate: 150/s, cores: 1.25}, {rate: 180/s, cores: 1.33}, {rate: 240/s, cores: 1.78}]}}'
 expect 0 "explain what was measured" "$NINES" explain --full camunda-three-zones --set catalogs.faults=none --set "$measured"
 says out "Costs: fitted on 3 measurements at --set cluster.load, residuals up to 4.7 %."
-says out "a broker is busy with 1.58 cores at 210 process instances a second"
+says out "a broker uses 1.58 cores at 210 process instances per second"
 looped='cluster.load={appends: 100/s, calibrate: {closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1000, throughput: 44341/s}]}}}'
 expect 0 "explain a closed loop" "$NINES" explain --full etcd-three-zones --set catalogs.faults=none --set "$looped"
-says out "nothing is known of larger machines"
+says out "no prediction for larger machines"
 grep -q "x the cores" out && fail "larger machines are promised something"
 
 # If faults are not independent, the causes have no numbers. The minimal cut sets and the effect of each failure are still printed.
@@ -83,7 +83,7 @@ done
 # If repairs wait for a crew, the causes have numbers. The answer names the ones that ignore the crew.
 sed 's/{scope: node,/{repair: {crews: 1}, scope: node,/' small.yaml >crews.yaml
 expect 0 "explain a crew" "$NINES" explain --full crews.yaml
-for part in "on average (exact)" "Repairs wait for a crew" "1.41" "Birnbaum"; do says out "$part"; done
+for part in "of downtime a year (exact)" "Repairs wait for a crew" "1.41" "Birnbaum"; do says out "$part"; done
 
 expect 2 "no scenario" "$NINES" explain
 expect 2 "csv" "$NINES" explain small.yaml --format csv

@@ -45,7 +45,7 @@ class FirstScreen(unittest.TestCase):
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
                 self.assertLessEqual({"Verdict", "Cost", "Availability", "Requests", "Throughput", "Data loss", "Failure"}, set(labels(text)), text)
                 self.assertEqual(labels(text).count("Assumed"), 1, text)
-                self.assertRegex(" ".join(text.split()), r"people on call|, and \d more")
+                self.assertRegex(" ".join(text.split()), r"on-call staff|, and \d more")
         self.assertGreaterEqual(checked, 50 if WHOLE else len(names) - 2)  # A scenario with several clusters is left out.
 
     def test_verdict_and_cost_come_first_and_full_has_the_rest(self):
@@ -95,7 +95,7 @@ class FirstScreen(unittest.TestCase):
 
     def test_explain_names_a_practice_if_hardware_does_not_help(self):
         text = self.explained("camunda-three-zones --set operations.coverage=8x5 --set expect=uptime.all>=99%")
-        self.assertRegex(text, r"(Best change|Most gain) keep people on call around the clock")
+        self.assertRegex(text, r"(Best change|Most gain) keep operators on call around the clock")
         text = self.explained("etcd-five-nodes --set faults.site-loss=off --set faults.region-outage=off")
         self.assertIn("Best change detect and repair major operator errors in half the time", text)
 

@@ -64,16 +64,16 @@ says err "did you mean 'on-prem'?"
 expect 2 "no exposure" "$NINES" fit log.csv
 one_error
 expect 2 "a scope that is none" "$NINES" fit log.csv --elements 10 --window 1year --scope planet
-says err "--scope does not know 'planet'"
+says err "--scope does not accept 'planet'"
 expect 2 "an effect that needs more" "$NINES" fit log.csv --elements 10 --window 1year --effect lossy
 expect 3 "a window that is too short" "$NINES" fit log.csv --elements 10 --window 10days
 says err "more than --window"
 expect 3 "too few elements" "$NINES" fit log.csv --elements 1 --window 1year
 expect 3 "no such column" "$NINES" fit log.csv --elements 10 --window 1year --column start=begun
-says err "log.csv:1:1: error: no column is called 'begun'"
+says err "log.csv:1:1: error: there is no column named 'begun'"
 echo '1,2' >>log.csv
 expect 3 "a broken line" "$NINES" fit log.csv --elements 10 --window 1year
-says err "log.csv:5:1: error: 2 fields, where the header has 4"
+says err "log.csv:5:1: error: 2 fields, but the header has 4"
 expect 8 "no such log" "$NINES" fit nowhere.csv --elements 10 --window 1year
 silent out
 

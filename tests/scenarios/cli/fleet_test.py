@@ -50,9 +50,9 @@ class Fleet(Case):
         self.assertEqual((batch["skipped_clusters"], len(batch["skipped"])), (["fleet/own.yaml"], 5))
         self.assertEqual([row["scenario"] for row in self.answer("validate fleet")], [row["scenario"] for row in batch["scenarios"]])
         for command in (run, "validate"):
-            self.assertIn("add to the command: fleet/own.yaml", self.nines(command + " fleet"))
-            self.assertNotIn("add to the command", self.nines(command + " fleet fleet/own.yaml"))
-            self.assertIn("holds no scenario", self.nines(command + " fleet/templates", (8,)))
+            self.assertIn("add this to the command: fleet/own.yaml", self.nines(command + " fleet"))
+            self.assertNotIn("add this to the command", self.nines(command + " fleet fleet/own.yaml"))
+            self.assertIn("contains no scenario", self.nines(command + " fleet/templates", (8,)))
         (self.folder / "fleet/lost.yaml").symlink_to("gone")
         self.nines(run + " fleet", (8,))
         self.nines("validate fleet", (8,))

@@ -40,7 +40,7 @@ if can_be_nobody; then
 fi
 unset GITHUB_STEP_SUMMARY
 expect 0 "nothing expected" "$NINES" run small.yaml --format junit
-says err "nothing is expected"
+says err "has no expectations"
 xml out
 
 # nines compare --gate with two scenarios.
@@ -73,7 +73,7 @@ says out '::error file=worse.yaml,line=8,col='
 says out '%0Achanged: cluster.replication: 3 -> 1'
 expect 0 "the other way round" "$NINES" compare --full worse.yaml base.yaml --gate --fail-on downtime.minutes_per_year,quorum_loss.per_year -q
 expect 5 "what is dearer" "$NINES" compare --full base.yaml dearer.yaml --gate -q
-says out "The bill of a month, in USD"
+says out "Monthly bill, in USD"
 says out "m6i.large, 3 nodes of pool pool in us-east-1 -> m6i.xlarge"
 expect 0 "what may be dearer" "$NINES" compare --full base.yaml dearer.yaml --gate -q --tolerance cost.month=200%
 expect 0 "what is not asked" "$NINES" compare --full base.yaml dearer.yaml --gate -q --fail-on uptime.all
@@ -83,7 +83,7 @@ says out "not distinguishable"
 expect 7 "nearly the same, strictly" "$NINES" compare --full base.yaml nearly.yaml --gate --strict -q
 sed '1,/^expect:/ s/^expect:/costs: {purchase: reserved-1y}\nexpect:/' base.yaml >reserved.yaml
 expect 0 "other prices only, strictly" "$NINES" compare --full base.yaml reserved.yaml --gate --strict -q
-says out "0 (exact: one world under one seed)"
+says out "0 (exact: the same model and the same seed)"
 expect 5 "a latency in closed form" "$NINES" compare --full dearer.yaml base.yaml --gate --fail-on latency.p99 -q
 says out "(closed form, no interval)"
 sed 's/prices: aws/prices: none/; /cost.month/d' base.yaml >free.yaml
@@ -97,7 +97,7 @@ says out 'cost.month &lt;= 1000 USD&apos; was changed or removed'
 expect 7 "a bill that one has, strictly" "$NINES" compare --full base.yaml free.yaml --gate --strict -q
 sed 's/zones: \[a, b, c\]/zones: [d, e, f]/' base.yaml >elsewhere.yaml
 expect 0 "other zones" "$NINES" compare --full base.yaml elsewhere.yaml -q --set faults.node-loss.scope=zone
-says out "no source of faults is common to both"
+says out "they share no fault source"
 expect 7 "what neither has" "$NINES" compare --full base.yaml base.yaml --gate --fail-on throughput.region_lost -q
 # With long repairs, quorum losses cause most of the downtime. They are solved exactly, so the difference is significant.
 sed 's/rate: 3/rate: 9/' base.yaml >often.yaml
@@ -159,7 +159,7 @@ expect 2 "a tolerance of nothing" "$NINES" compare --full base.yaml worse.yaml -
 expect 2 "a tolerance of what is not judged" "$NINES" compare --full base.yaml worse.yaml --gate --fail-on uptime.all --tolerance cost.month=5%
 says err "judged: uptime.all"
 expect 7 "a tolerance in another currency" "$NINES" compare --full base.yaml dearer.yaml --gate -q --tolerance "cost.month=50 EUR"
-says out "its tolerance is in EUR, the bill in USD"
+says out "its tolerance is in EUR, but the bill is in USD"
 expect 0 "data that neither can lose" "$NINES" compare --full base.yaml base.yaml --gate -q --fail-on data_loss.per_year
 expect 2 "junit without a gate" "$NINES" compare base.yaml worse.yaml --format junit
 expect 2 "junit of a list" "$NINES" list --format junit

@@ -41,7 +41,7 @@ expect 0 "brokers that share nodes" "$NINES" run wide.yaml --set topology.nodePo
   --method exact --helm shared.yaml
 says shared.nines.yaml "zones: 2  # Also"
 expect 0 "claims that leave a zone out" "$NINES" import shared.yaml --zones 3 --nodes 2
-says err "4 nodes are modelled, not 2"
+says err "the scenario has 4 nodes instead of 2"
 expect 0 "storage on one node" "$NINES" run wide.yaml --set topology.nodePools.storage.nodes=1 --method exact --helm narrow.yaml
 says narrow.nines.yaml "zones: 2  # Also"
 grep -q "can differ" wide2.nines.yaml eks.nines.yaml && fail "a faithful scenario has a caveat"

@@ -79,7 +79,7 @@ expect 8 "nowhere to write" "$NINES" import helm -f values.yaml -o nowhere/x.yam
 expect 2 "nothing to import" "$NINES" import
 expect 2 "an unknown source" "$NINES" import terraform
 expect 2 "helm takes no operand" "$NINES" import helm values.yaml
-says err "files of values are given by -f"
+says err "Pass values files with -f"
 expect 2 "no list" "$NINES" import kubectl
 expect 2 "a version that no chart has" "$NINES" import helm --chart-version 8.11
 says err "did you mean '8.10'?"

@@ -121,7 +121,7 @@ def test_the_storage_of_one_region_stops_both():
     lost = json.dumps({"x": script(1100, (10, "stop", "eu-west-2", 5000))})
     played = Played("camunda-two-regions-failover", *sized, "--set", "incidents=" + lost)
     assert played.backlog(1100) < 500 and played.rate("completed", 1000, 1100) > 8
-    assert played.total["without_quorum"] > 8000 and played.total["rejected_request_limit"] == 0 and "for lack of a quorum" in played.answer
+    assert played.total["without_quorum"] > 8000 and played.total["rejected_request_limit"] == 0 and "because there is no quorum" in played.answer
 
 
 def test_a_lost_gateway_is_a_dip():

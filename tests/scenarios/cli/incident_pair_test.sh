@@ -48,7 +48,7 @@ says err "different scripts"
 expect 2 "an incident that one lacks" "$NINES" incident at-10.yaml small.yaml --incident mine "$@"
 
 expect 2 "all tables" "$NINES" incident at-10.yaml copy.yaml --full
-says err "is for one design"
+says err "applies to a single design"
 expect 2 "a data file" "$NINES" incident at-10.yaml copy.yaml -o both.h5
 says err "one design"
 expect 0 "a result" "$NINES" incident at-10.yaml "$@" -o one.h5

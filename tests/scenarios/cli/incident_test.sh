@@ -18,7 +18,7 @@ YAML
 printf 'at\n1.5\n2\n2.25\n' >arrivals.csv
 
 expect 0 "an incident" "$NINES" incident --full busy.yaml
-for part in "zone r/b is lost" "offered" "leader of 1" "Phases" "one simulated history, seed 1" "bottleneck law" "Flow control (AIMD)"; do says out "$part"; done
+for part in "zone r/b is lost" "offered" "leader of 1" "Phases" "one simulation run, seed 1" "bottleneck analysis" "Flow control (AIMD)"; do says out "$part"; done
 silent err
 cp out first
 expect 0 "the same again" "$NINES" incident --full busy.yaml --incident zone-dies
@@ -80,22 +80,22 @@ expect 3 "an invalid scenario" "$NINES" incident busy.yaml --set cluster.replica
 
 # Too many commands are rejected before the simulation starts.
 expect 3 "a million a second for a week" "$NINES" incident busy.yaml --rate 1000000/s --length 7days
-says err "commands are more than can be simulated one by one"
+says err "commands are too many to simulate individually"
 one_error
 expect 3 "a steep step" "$NINES" incident busy.yaml --set 'incidents.zone-dies.load={steps: [{from: 0s, rate: 1/s}, {from: 5s, rate: 1e9/s}]}'
-says err "at most 1,000,000 a second"
+says err "The limit is 1,000,000 per second"
 expect 3 "nobody answers, and all are kept" "$NINES" incident busy.yaml --rate 1000000/s --length 40s --flow-control off
-says err "in work at once"
+says err "batches in flight"
 expect 2 "a rate beyond that" "$NINES" incident busy.yaml --rate 1e300/s
 
 expect 0 "a disk that is full at once" "$NINES" incident --full busy.yaml --set topology.nodePools.pool.disk.size=1MiB
 says out "disk full"
 expect 0 "a disk too slow for anything" "$NINES" incident --full busy.yaml --set topology.nodePools.pool.disk.iops=1/s
-says out "Nothing was completed."
+says out "No command completed."
 expect 0 "a command in years" "$NINES" incident --full busy.yaml --rate 0.000000001/s
-says out "Nothing was completed."
+says out "No command completed."
 expect 0 "over before the script begins" "$NINES" incident --full busy.yaml --length 10s
-says out "1 fault of the script would begin after the end."
+says out "1 fault in the script would begin after the incident ends."
 ! grep -q "is lost" out || fail "a fault after the end is told as if it happened"
 expect 0 "it begins with the fault" "$NINES" incident --full busy.yaml --set 'incidents.zone-dies.script=[{at: 0s, fault: stop, on: r/b, for: 20s}]'
 says out "at first, 'zone r/b lost"

@@ -13,7 +13,7 @@ says err "The budget is too small"
 says poor.yaml "# ATTENTION: The budget is too small"
 expect 4 "its cost" "$NINES" run poor.yaml --method exact
 expect 0 "a load that no design carries" "$NINES" init huge.yaml --region eu-central-1 --load 90000/s
-says err "No design on offer carries"
+says err "No available design sustains"
 expect 0 "an uptime that one region does not reach" "$NINES" init nines.yaml --region eu-central-1 --load 100/s --uptime 99.9999%
 says nines.yaml "# ATTENTION: The cluster is expected to be available"
 

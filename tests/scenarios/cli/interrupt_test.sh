@@ -57,10 +57,10 @@ axes:
 where: cluster.partitions <= 2 and simulation.years > 0.998
 YAML
 expect 6 "--max-time while points are read" "$NINES" sweep wide.yaml -o wide.h5 --max-time 1s
-says err "time was up before every point was read"
+says err "time was up before every design was read"
 # Without --foreground, timeout sends the signal twice, and the second one would kill nines.
 expect 6 "Ctrl-C while points are read" timeout --foreground --preserve-status -k 30 -s INT 4 "$NINES" sweep wide.yaml -o wide.h5 --jobs 1
-says err "interrupted before every point was read"
+says err "interrupted before every design was read"
 [ ! -e wide.h5.journal ] || fail "a journal of nothing"
 
 # A merge can be interrupted too. It also reads all points.
@@ -68,7 +68,7 @@ sed 's/to: 1000,/to: 3,/' wide.yaml >narrow.yaml
 expect 0 "a sweep to merge" "$NINES" sweep narrow.yaml --replications 3 -o narrow.csv --keep-journal -q
 rm -f narrow.csv
 expect 6 "Ctrl-C in a merge" timeout --foreground --preserve-status -k 30 -s INT 1 "$NINES" merge narrow.csv --jobs 1
-says err "interrupted before it was done; the journals are as they were"
+says err "interrupted before it was done; the journals are unchanged"
 [ ! -e narrow.csv ] || fail "an interrupted merge writes a result"
 
 finish

@@ -68,7 +68,7 @@ class KafkaOperation(unittest.TestCase):
         outcome = self.incident("--fault volume-loss --for 1min --length 60min --rate 1/s", *settings)["outcome"]
         self.assertEqual(outcome["rows"][0]["lost_acknowledged"], 1800 / 3)  # The mean age, on one of three brokers.
         early = self.said("incident kafka-three-zones --fault volume-loss --length 3min --rate 1/s", *settings)
-        self.assertIn("2 partitions lose every replica; people write the backup back", early)
+        self.assertIn("2 partitions lose every replica, so operators restore the backup", early)
 
     def test_people_move_to_the_mirror_only_if_the_scenario_says_when(self):
         plain, waits = self.figures(), self.figures(HOT)
@@ -128,7 +128,7 @@ class KafkaOperation(unittest.TestCase):
     def test_a_disk_that_is_not_sold_is_an_alarm(self):
         for key, most, more in ("size", "64Ti", "65Ti"), ("iops", "80000/s", "80001/s"), ("throughput", "2000MiB/s", "3GB/s"):
             bills = [self.said("cost kafka-three-zones", f"topology.nodePools.brokers.disk.{key}={one}") for one in (most, more)]
-            self.assertEqual(["gp3 volume has at most" in bill for bill in bills], [False, True])
+            self.assertEqual(["gp3 volume is limited to" in bill for bill in bills], [False, True])
 
     def test_an_incident_names_the_topics_that_stop(self):
         topics = "cluster.topics=[{name: ledger, partitions: 3, replication: 1}]"

@@ -9,7 +9,7 @@ for command in "import team.yaml -o" "sweep small.yaml --method exact --write" "
   rm -f ./*.bak
   for file in ours.yaml a.yaml b.yaml; do echo "ours: 1" >$file; done
   expect 0 "$command over the team's file" "$NINES" $command ours.yaml
-  says err "warning: ours.yaml was not written by nines, or was edited since: the old file is kept as ours.yaml.bak"
+  says err "warning: ours.yaml was not written by nines, or has been edited since. The old file is kept as ours.yaml.bak"
   says ours.yaml.bak "ours: 1"
   expect 0 "the new file" "$NINES" validate ours.yaml
 done

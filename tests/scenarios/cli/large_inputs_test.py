@@ -48,7 +48,7 @@ class LargeInputs(unittest.TestCase):
             self.check(name, "{orchestration: {}, " + key + ": [" + "1," * 990_000 + "1]}", "more than 500000 values", ("import", "validate"))
 
     def test_the_bytes_of_aliases(self):
-        why = "with aliases written out more than 64 MiB"
+        why = "with its aliases expanded, the file needs more than 64 MiB"
         self.check("aliases.yaml", ALIASES + "- *t\n" * 20_000, why, ("import", "import helm -f", "import kubectl"))
         self.check("alias-documents.yaml", ("---\n" + ALIASES + "- *t\n" * 100) * 30, why, ("import", "import helm -f"))
         inner = "".join(f"    {line}\n" for line in (ALIASES + "- *t\n" * 100).splitlines())

@@ -69,7 +69,7 @@ class Members(unittest.TestCase):
     def test_an_emptied_member_waits_for_whoever_replaces_it(self):
         text = scenario("etcd-3.6", script=[fault(1, "replace", 2, "10s"), fault(3, "stop", 1, "4min")], length="8min")
         self.assertGreaterEqual(self.longest_outage_s(text), 240)
-        self.assertIn("People are assumed to remove and add it", self.words("incident", text))
+        self.assertIn("Operators are assumed to remove and add it", self.words("incident", text))
         self.assertLess(self.longest_outage_s(text, "--set", "operations.memberReplacement.by=operator"), 5)
         self.assertIn("replace a member", self.words("explain", text, "--section", "people"))
 
@@ -100,7 +100,7 @@ class Members(unittest.TestCase):
             self.assertLess(self.longest_outage_s(scenario(profile, 5, replication=5, script=script, length="10min"), *healing), 40)
         vault = scenario("vault", 5, replication=5, script=script, length="10min").replace("state:", "unseal: auto, state:")
         self.assertEqual(self.longest_outage_s(vault, *healing), 120)
-        self.assertIn("stays out until people delete the data and join it: 30 min after it is back (assumed)", self.words("incident", vault, *healing))
+        self.assertIn("cannot rejoin until operators delete the data and add it again. This is assumed to happen 30 min after the broker is back", self.words("incident", vault, *healing))
         self.assertLess(self.longest_outage_s(vault, *healing, "--set", "operations.memberReplacement.by=operator"), 40)
 
     def test_the_solver_counts_the_wait_of_removed_servers_or_refuses(self):
@@ -112,8 +112,8 @@ faults:
 operations: {memberReplacement: {takes: 6h}}""")
         slow, fast = (self.solved(text, "--set", f"operations.memberReplacement.takes={takes}")["quorum_loss.per_year"] for takes in ("6h", "1min"))
         self.assertGreater(slow["low"], fast["high"])
-        self.assertIn("simulation and solution agree", self.words("run", text, "--replications", "25", "--full"))
-        for steps, reason in ("{takes: 3days}", "wait to be joined again"), ("{by: nobody}", "nobody joins again"):
+        self.assertIn("simulation and analytical result agree", self.words("run", text, "--replications", "25", "--full"))
+        for steps, reason in ("{takes: 3days}", "wait to be added back"), ("{by: nobody}", "nobody adds back"):
             self.assertIn(reason, self.nines("run", text, "--method", "exact", "--set", f"operations.memberReplacement={steps}", code=3))
 
     def test_cockroachdb_makes_replicas_again(self):
@@ -153,9 +153,9 @@ operations: {memberReplacement: {takes: 6h}}""")
 
     def test_the_answer_says_what_is_lost_and_who_stays_out(self):
         wiped = [fault(1, "replace", broker, "10s") for broker in range(3)]
-        self.assertIn("all data: the cluster starts empty", self.words("incident", scenario("etcd-3.6", script=wiped, length="3min")))
+        self.assertIn("all data, because the cluster restarts empty", self.words("incident", scenario("etcd-3.6", script=wiped, length="3min")))
         text = scenario("camunda-8.9", script=wiped[:1], length="3min", more="operations: {memberReplacement: {by: nobody}}")
-        self.assertIn("Nobody replaces a broker", self.words("incident", text))
+        self.assertIn("has lost its disks is not replaced", self.words("incident", text))
 
     def test_a_promoted_learner_has_to_be_unsealed_too(self):
         text = scenario("vault", 4, script=[fault(1, "stop", 0), fault(9, "stop", 1), fault(10, "stop", 3, "10s")], load="{appends: 1/s}")

@@ -99,18 +99,18 @@ def check_explained(design):
 SPREAD = {"maxSkew": 1, "topologyKey": "topology.kubernetes.io/zone", "whenUnsatisfiable": "DoNotSchedule",
           "labelSelector": {"matchLabels": {"app.kubernetes.io/component": "zeebe-broker"}}}
 # Words of a warning; the key, its value that causes the warning, and the value that the warning asks for. BROKERS is the brokers' section.
-WARNED = (("no spread over zones", "BROKERS.topologySpreadConstraints", [], [SPREAD]),
-          ("is a wish", "BROKERS.topologySpreadConstraints", [{**SPREAD, "whenUnsatisfiable": "ScheduleAnyway"}], [SPREAD]),
-          ("1 is what a spread needs", "BROKERS.topologySpreadConstraints", [{**SPREAD, "maxSkew": 2}], [SPREAD]),
-          ("a broker's loss stops its partitions", "BROKERS.replicationFactor", "1", "3"),
-          ("both replicas must run", "BROKERS.replicationFactor", "2", "3"),
+WARNED = (("may all run in one zone", "BROKERS.topologySpreadConstraints", [], [SPREAD]),
+          ("is only a preference", "BROKERS.topologySpreadConstraints", [{**SPREAD, "whenUnsatisfiable": "ScheduleAnyway"}], [SPREAD]),
+          ("An even spread needs maxSkew 1", "BROKERS.topologySpreadConstraints", [{**SPREAD, "maxSkew": 2}], [SPREAD]),
+          ("if a broker fails, its partitions stop", "BROKERS.replicationFactor", "1", "3"),
+          ("both replicas must be up", "BROKERS.replicationFactor", "2", "3"),
           ("a broker that is moved loses its data", "BROKERS.persistenceType", "memory", "disk"),
           ("a broker that is moved loses its data", "BROKERS.persistenceType", "local", "disk"),
-          ("lets no broker go", "BROKERS.podDisruptionBudget", {"enabled": True, "maxUnavailable": 0}, {"enabled": True, "maxUnavailable": 1}),
+          ("allows no broker to be evicted", "BROKERS.podDisruptionBudget", {"enabled": True, "maxUnavailable": 0}, {"enabled": True, "maxUnavailable": 1}),
           ("before they are on the disk", "BROKERS.env", [{"name": "ZEEBE_BROKER_CLUSTER_RAFT_FLUSH_ENABLED", "value": "false"}], []),
           ("refuses such pods", "BROKERS.resources.requests.memory", "16Gi", "8Gi"),
-          ("Elasticsearch runs once", "elasticsearch.master.replicaCount", 1, 3),
-          ("clients are cut off", "zeebeGateway.replicas", 1, 2))
+          ("Elasticsearch has only one node", "elasticsearch.master.replicaCount", 1, 3),
+          ("clients cannot connect while", "zeebeGateway.replicas", 1, 2))
 
 
 def values_with(number, key, value):

@@ -121,7 +121,7 @@ def steps_need_their_procedure():
     compare(0, SMALL, ("8.9.6", "8.9.12-arm64"), "--in-place")
     compare(0, ETCD.replace("3.6", "3.5"), ("3.5", "3.6"), "--in-place")
     compare(0, ETCD.replace("etcd-3.6", "consul-1"), FIVE, "--in-place")
-    assert "the figures hold once you" in compare(0, SMALL, VALUES, "--in-place")
+    assert "the figures apply once you" in compare(0, SMALL, VALUES, "--in-place")
     assert "need --policy" in compare(2, SMALL, SMALL, "--confirm", "downgrade", policy=("--gate",))
     assert "fewer-brokers" in compare(2, SMALL, SMALL, "--confirm", "all")
 
@@ -149,7 +149,7 @@ spec: {replicas: 3, roles: [controller], storage: {type: persistent-claim, size:
     said = compare(5, pool, ("replicas: 3", "replicas: 5"), "--in-place")
     assert "static quorum" in said and "--confirm" not in said and "kafka-metadata-quorum" not in said, said
     assert "refuses to remove nodes" in compare(5, QUEUES.replace("3", "5"), QUEUES, "--in-place")
-    assert "the figures hold once you" in compare(0, QUEUES.replace("3", "1"), QUEUES, "--in-place")  # Its replication is only assumed.
+    assert "the figures apply once you" in compare(0, QUEUES.replace("3", "1"), QUEUES, "--in-place")  # Its replication is only assumed.
 
 
 def data_must_stay_where_the_pods_find_them():
@@ -177,7 +177,7 @@ def volumes_and_members_stay_where_they_are():
     said = compare(5, placed("nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + zone + "}"), ("1a", "1b"), "--in-place")
     assert "volumes in us-east-1" in said, said
     apart = "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: queues}}}]"
-    assert "two brokers on one node" in compare(5, placed("podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + apart + "}"), QUEUES)
+    assert "two brokers can now run on the same node" in compare(5, placed("podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + apart + "}"), QUEUES)
     assert "Unknown release" in compare(7, servers("etcd:v3.5.9"), ("v3.5.9", "latest"), "--in-place")
 
 

@@ -110,7 +110,7 @@ class ProductRules(unittest.TestCase):
         call = "advise --full --profile redpanda-24 --load 500/s --payload 1KB --region "
         in_azure = self.text(call + "westeurope")
         self.assertRegex(in_azure, r"of type Standard_D4\w+\.")
-        self.assertIn("asks for 2 physical cores", in_azure)
+        self.assertIn("recommends 2 physical cores", in_azure)
         self.assertGreater(int(re.search(r"([\d,]+) GiB each, for 7 days", in_azure)[1].replace(",", "")), 500e3 * 7 * 86400 / 2**30)
         self.assertRegex(self.text(call + "us-east-1"), r"of type m\dg\.large\.")
 
@@ -155,7 +155,7 @@ class ProductRules(unittest.TestCase):
         self.write(THREE % ("cockroachdb", 3))
         stall = "faults.stall={scope: node, effect: hung-disk, rate: 1/year, duration: 5min}"
         answer = self.incident("{at: 1min, fault: stall, on: nodes-0, for: 5min}", "7min", stall)
-        self.assertLess(float(re.search(r"normal again after ([\d.]+) s", answer)[1]), 10)
+        self.assertLess(float(re.search(r"back to normal after ([\d.]+) s", answer)[1]), 10)
 
     def test_half_of_all_servers_create_nothing(self):
         for profile, capability, words in (("nats-2.14", "create-stream", "creating streams"), ("rabbitmq-4", "create-queue", "creating queues")):
@@ -190,7 +190,7 @@ class ProductRules(unittest.TestCase):
         # The first server is still sealed when the second one stops. If it is empty, it cannot join without that one.
         script = "{at: 1min, fault: %s, on: broker-0, for: 10s}, {at: 10min, fault: stop, on: broker-1, for: 4min}"
         for fault in ("stop", "replace"):
-            self.assertIn("until people have unsealed it (assumed)", self.incident(script % fault, "30min"))
+            self.assertIn("until operators have unsealed it (assumed)", self.incident(script % fault, "30min"))
         call, few = "run s.yaml --replications 5 --years 0.001", "catalogs.faults=none"
         for fault, unseal, down_s in (("stop", "by-hand", 670), ("replace", "by-hand", 1440), ("planned-stop", "by-hand", 0), ("stop", "auto", 0)):
             uptime = self.figure("uptime.all", call, few, f"script=[{script % fault}]", f"cluster.unseal={unseal}")

@@ -4,10 +4,10 @@
 says_in_a_line() { tr -s ' \n' '  ' <out >joined && says joined "$1"; }
 
 expect 0 "an open ranking" "$NINES" compare camunda-three-zones camunda-two-regions-failover --method exact
-says_in_a_line "The ranking is open: 3 zones is down less in"
-says_in_a_line "What decides is the rate of region outages"
+says_in_a_line "The ranking is too close to call: 3 zones has less downtime in"
+says_in_a_line "The ranking depends on the rate of region outages"
 expect 0 "a certain ranking" "$NINES" compare camunda-single-node camunda-three-zones --replications 200 --full
-says_in_a_line "The ranking is certain: camunda-three-zones is down less in"
+says_in_a_line "The ranking is certain: camunda-three-zones has less downtime in"
 
 expect 0 "explain" "$NINES" explain camunda-single-zone
 says_in_a_line "% of the downtime, mainly major operator errors"
@@ -15,7 +15,7 @@ says_in_a_line "holds in all trials with plausible failure rates"
 says_in_a_line "Clients inside the region"
 
 expect 0 "advise" "$NINES" advise --region eu-central-1 --machine m6i.xlarge --only partitions=3 --clients outside --write advised.yaml --full
-says_in_a_line "Assumed fault rates or durations behind"
+says_in_a_line "Assumed the failure rates or durations behind"
 says_in_a_line "plausible failure rates"
 says_in_a_line "Clients outside the region"
 says advised.yaml "clients: outside"
@@ -28,6 +28,6 @@ says out "Availability  99.983 %"
 
 expect 0 "a lockout in an incident" "$NINES" incident camunda-three-zones --set cluster.load.processInstances=10/s \
   --set 'incidents={closed: [{at: 1min, fault: region-entry, on: us-east-1, for: 1min}]}'
-says_in_a_line "region us-east-1 lets no clients in"
-says_in_a_line "while clients are locked out"
+says_in_a_line "region us-east-1 is unreachable for clients"
+says_in_a_line "or clients are locked out"
 finish

@@ -17,7 +17,7 @@ expect 0 "the diagnostics are told" "$NINES" run --full five.yaml --method rare
 tr -s ' \n' ' ' <out >joined
 says joined "mean likelihood ratio"
 says out "gaps by t interval"
-says out "simulation and solution agree; quorum p ="
+says out "simulation and analytical result agree; quorum p ="
 
 # If some node is almost always down, quorum loss is not a rare event. The method rejects such a scenario and prints no value.
 sed -e 's,rate: 3/year,rate: 3000000/year,' small.yaml >hopeless.yaml

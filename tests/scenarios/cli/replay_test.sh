@@ -25,7 +25,7 @@ expect 0 "an outage of it" "$NINES" replay one.h5 --outage 0
 says out "can use partition"
 
 expect 2 "a number that is too high" "$NINES" replay answer.h5 --outage 1000000
-says err "has no outage 1000000: the last one is"
+says err "has no outage 1000000. The last one is"
 expect 8 "a scenario" "$NINES" replay camunda-three-zones
 says err "is not a result file"
 expect 8 "no such file" "$NINES" replay missing.h5

@@ -41,9 +41,9 @@ class Retention(unittest.TestCase):
 
     def test_the_answer_says_what_it_assumes_and_what_is_wrong(self):
         call = "run etcd-three-zones --method exact --set operations.backup.every=14min"
-        self.assertRegex(self.nines(call), r"(?s)backups kept over 16 h.*data deleted .* up to 16 h")
+        self.assertRegex(self.nines(call), r"(?s)backups kept for over 16 h.*data deleted .* up to 16 h")
         self.assertRegex(self.nines(call + " --set costs.backups.kept=7"),
-                         r"(?s)Backups +reach back up to 98 min, but a mistake needs one that is 16 h old.*data deleted .* all, backups too new")
+                         r"(?s)Backups +kept for up to 98 min, but undoing a mistake needs a backup\s+that\s+is\s+16\sh\s+old.*data deleted .* all, backups too new")
 
     def test_explain_proposes_backups_that_undo_a_mistake(self):
         self.assertRegex(self.nines("explain etcd-three-zones --set regions=3"), r"Backups +none, so a mistake can destroy all data")

@@ -27,7 +27,7 @@ kept() {
   shift
   cp "$file" before
   expect 2 "nines $*" "$NINES" "$@"
-  says err "would replace"
+  says err "would overwrite"
   cmp -s before "$file" || fail "nines $* changes $file"
 }
 ln -s small.yaml soft.json
@@ -79,16 +79,16 @@ expect 0 "a command of that page" "$NINES" explain sweep.h5 --set cluster.partit
 says out "too small"
 says err "This is the scenario that the sweep starts from, changed by your settings"
 expect 2 "no design of a sweep" "$NINES" cost sweep.h5
-says err "contains several designs: choose one with --set"
+says err "contains several designs. Choose one with --set"
 
 cd .. || exit 1
 tar -xf "$released/695673d/results.tar.xz"
 expect 0 "a gate against an earlier version" "$NINES" compare regions.h5 regions.yaml --gate --format json
-says out "answered again"
+says out "evaluated again"
 expect 0 "its JSON" "$NINES" compare run.json small.yaml --format markdown
-says out "Differences may come from the versions"
+says out "Differences may be caused by the versions"
 expect 0 "the page of its run" "$NINES" report run.h5
-says report.html "Its scenario was answered again"
+says report.html "Its scenario was evaluated again"
 expect 0 "the page of its sweep" "$NINES" report sweep.h5
 says report.html "All figures are those that an earlier version"
 ! grep -q '"causes":' report.html || fail "the page of an earlier sweep has causes of this version"

@@ -126,11 +126,11 @@ class Choices(Commands):
     def test_an_slo_is_about_requests_and_explain_gives_their_causes(self):
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%"), r"SLO +✗ not met: requests fail \S+ times as often")
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.5%"), "SLO +✓ met")
-        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +roughly from network cuts between sites 9\d %")
+        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +roughly from link failures between sites 9\d %")
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
-        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone is 3 replicas, 3 zones")
+        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone outage is 3 replicas, 3 zones")
         self.assertRegex(plain(said), r"Best design .*but it is less safe than replicas 3, zones 3: if a zone is destroyed.*if a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
         self.assertRegex(said, r"(?m)^ +3 +3 +shortlist +✓ met")
@@ -161,7 +161,7 @@ class Choices(Commands):
 
     def test_a_sweep_names_an_assumed_rate_that_decides_and_the_regions(self):
         said = plain(self.nines("sweep etcd-three-zones --vary regions=2,3"))
-        self.assertRegex(said, "Uncertain +The ranking is open.*backbone.*assumed")
+        self.assertRegex(said, "Uncertain +The ranking is too close to call.*backbone.*assumed")
         self.assertIn("The 3 regions are us-east-1, us-east-2 and ca-central-1", said)
 
     def test_the_default_timeout_stays_unless_the_gain_matters(self):
@@ -187,12 +187,12 @@ class Choices(Commands):
         call = "incident camunda-three-zones --load 10/s --length 4min --set cluster.client.library=camunda-java-grpc"
         played = json.loads(self.nines(call + " --fault zone-outage --for 2min --format json -o film.html"))
         self.assertEqual([one["cause"] for one in played["failures"]["rows"]], ["keep-alive"])
-        self.assertIn("Clients stay with a silent server until their keep-alive ends.", (self.folder / "film.html").read_text())
+        self.assertIn("Clients stay connected to an unresponsive server until their keep-alive times out.", (self.folder / "film.html").read_text())
         script = "[{at: 20s, fault: zone-outage, on: us-east-1/a, for: 90s}, {at: 4min, fault: zone-outage, on: us-east-1/b, for: 90s}]"
         said = self.nines("incident camunda-three-zones --load 10/s -o twice.html --set cluster.client.library=camunda-java-grpc --set",
                           f"incidents={{it: {{length: 7min, script: {script}}}}}")
-        self.assertRegex(said, r"Outage .*because clients stay with a silent server(.|\n)*Other causes +keep-alive at [04]:")
-        self.assertEqual((self.folder / "twice.html").read_text().count("Clients stay with a silent server until"), 2)
+        self.assertRegex(said, r"Outage .*because clients stay connected to an unresponsive server(.|\n)*Other causes +keep-alive at [04]:")
+        self.assertEqual((self.folder / "twice.html").read_text().count("Clients stay connected to an unresponsive server until"), 2)
         for fault, words in {"stop, on: gateway": "job workers", "cut, on: [broker-0, broker-2]": "messages and deployments",
                              "stop, on: secondaryStorage/0": "every index"}.items():
             said = self.nines("incident camunda-separate-programs --load 5/s", "--set",
@@ -204,7 +204,7 @@ class Choices(Commands):
         played = json.loads(self.nines(call + " --format json"))
         self.assertEqual([(round(one["length"], 6), one["cause"]) for one in played["outages"]["rows"]], [(120, "leader refuses calls")])
         self.assertAlmostEqual(played["requests"]["rows"][0]["seconds"], 120, delta=5)
-        self.assertRegex(self.nines(call), "Not modelled +the server is assumed to refuse calls")
+        self.assertRegex(self.nines(call), "Not modelled +the model assumes that the server refuses")
 
 
 if __name__ == "__main__":

@@ -128,7 +128,7 @@ class Secrets(unittest.TestCase):
         values = "orchestration: {clusterSize: '3'}\nconnectors:\n  env: [{name: PIN, value: made-up-%d}]\n"
         self.write("old", {"a.yaml": values % 1, "b.yaml": "connectors: {replicas: 1}\n"})
         self.write("new", {"a.yaml": values % 2, "b.yaml": "connectors: {replicas: 1}\r\n"})
-        self.assertIn("connectors.env.PIN: changed (new/a.yaml:3): it belongs to another program",
+        self.assertIn("connectors.env.PIN: changed (new/a.yaml:3): it belongs to another service",
                       self.nines("compare old.yaml new.yaml --gate --format json"))
         self.nines("run old.yaml -o out/run.h5")
         gate = "compare out/run.h5 {}.yaml --gate --format json"

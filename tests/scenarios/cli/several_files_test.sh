@@ -70,14 +70,14 @@ for command in "run small.yaml" "incident small.yaml --rate 5/s" "replay run.h5"
   expect 8 "$command: a folder that is not there" "$NINES" $command -q -o first.json -o nowhere/second.json
   silent out
   expect 2 "$command: an unknown extension" "$NINES" $command -o first.json -o second.docx
-  says err "'second.docx' must say what to write"
+  says err "'second.docx' must name an output format"
   expect 2 "$command: one file twice" "$NINES" $command -o first.json -o ./first.json
   says err "'first.json' and --out './first.json' name the same file"
   [ -z "$(find . -name 'first.*')" ] || fail "$command leaves $(find . -name 'first.*')"
 done
 for command in "run small.yaml" "explain small.yaml" "cost small.yaml" "sweep two.yaml"; do
   expect 2 "$command: the second file is an input" "$NINES" $command -o first.json -o link.json
-  says err "would replace"
+  says err "would overwrite"
 done
 for command in "report small.yaml" init schema "import helm"; do
   expect 2 "$command with two files" "$NINES" $command -o a.html -o b.html

@@ -11,7 +11,7 @@ SHAPES = (
     "election-timeout=5s", "rtt=20ms",
 )
 # What a short name may answer instead of a design.
-REFUSALS = ("has only one zone", "would be left without nodes", "nothing is called", "has only 3 zones")
+REFUSALS = ("has only one zone", "would be left without nodes", "there is no element named", "has only 3 zones")
 
 
 def nines(*words: str) -> subprocess.CompletedProcess:
@@ -44,7 +44,7 @@ class ShortNames(unittest.TestCase):
             done = nines("validate", *names, "--format", "json", "--set", shape)
             with self.subTest(shape):
                 self.assertEqual(len(json.loads(done.stdout)), len(names))
-                for unwanted in ("one node's loss takes several", "some zones stay empty", "has a replica, but here only"):
+                for unwanted in ("one node failure can stop several", "some zones stay empty", "has a replica, but here only"):
                     self.assertNotIn(unwanted, done.stderr)
                 errors = [line for line in done.stderr.splitlines() if "error:" in line]
                 self.assertEqual([line for line in errors if not any(refusal in line for refusal in REFUSALS)], [])
@@ -97,7 +97,7 @@ class ShortNames(unittest.TestCase):
         self.assertIn("eu-west-3", places)
         self.assertNotIn("eu-central-2", places)  # Zurich is the nearest.
         done = nines("validate", "camunda-three-zones", *with_settings("region=frankfurt", "operations.dataIn=germany", "regions=3"))
-        self.assertIn("3 regions are asked for", done.stderr)
+        self.assertIn("you asked for 3 regions", done.stderr)
 
 
 if __name__ == "__main__":

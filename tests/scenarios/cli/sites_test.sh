@@ -44,5 +44,5 @@ for command in 'run --method exact' explain 'incident --fault zone-outage --on u
 done
 
 expect 0 "the term" "$NINES" help site
-says out "write it as a region"
+says out "modelled as a region"
 finish

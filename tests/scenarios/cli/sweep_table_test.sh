@@ -58,7 +58,7 @@ tr -s ' \n' ' ' <out >flat
 says flat "at least 10 round trips"
 grep -q '^0,200ms,' timers.csv || fail "the unstable point has no row in the file"
 expect 0 "the page of such a sweep" "$NINES" report timers.h5 -o timers.html
-says timers.html "is not at rest between its faults"
+says timers.html "does not settle between faults"
 expect 0 "an unstable point does not take the time of the others" \
   "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q --section scorecard
 has_row '200ms .*\(unstable\)[ -]*'
@@ -98,7 +98,7 @@ echo 'sweep: {axes: {faults.node-loss.repair: [itself, {spares: 1, delivery: 10d
 expect 7 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q --section scorecard
 on_board '[a-z] no figures'
 says out "simulate instead"
-says out "not solved"
+says out "not computed"
 
 # Of two clusters, the table shows the one that the axis changes, although the other one is down more.
 sed '/^cluster:/d' small.yaml >both.yaml
@@ -111,7 +111,7 @@ YAML
 expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q --section scorecard -o both.html
 has_row '1 +99\.9[0-8].*'
 has_row '3 +99\.999.*'
-says out "those of cluster orders"
+says out "refer to cluster orders"
 says out "no failed broker"
 
 expect 0 "the workers' times" "$NINES" sweep both.yaml --method exact --verbose

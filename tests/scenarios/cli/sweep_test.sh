@@ -25,9 +25,9 @@ expect 0 "one point's number" "$NINES" sweep --full two.yaml --list --only 3
 expect 0 "one axis's value" "$NINES" sweep --full two.yaml --list --only replication=1
 [ "$(wc -l <out)" = 2 ] || fail "--only replication=1 is not two points"
 expect 2 "no such value" "$NINES" sweep two.yaml --list --only replication=2
-says err "the axis has no such value; it has 1, 3"
+says err "the axis has no such value; its values are 1, 3"
 expect 2 "no such axis" "$NINES" sweep two.yaml --only partitions=2
-says err "no axis is called that"
+says err "no axis has that name"
 expect 0 "how much it is" "$NINES" sweep --full two.yaml --dry-run
 says out "3 designs; the rest of the 4 combinations are impossible or excluded"
 says out "90 replications"
@@ -40,7 +40,7 @@ says out "Where expectations do not hold"
 says out "failed"
 expect 4 "the same for GitHub" "$NINES" sweep two.yaml --format github -q
 says out "::error file=two.yaml,line=11,"
-says out "fails at 3 of 3 points"
+says out "fails for 3 of 3 designs"
 expect 4 "the same as a report of tests" "$NINES" sweep two.yaml --format junit -q
 python3 -c "
 import xml.etree.ElementTree as tree
@@ -63,7 +63,7 @@ expect: [uptime.all >= 90%]
 sweep: {axes: {cluster.partitions: [1, 2, 3]}, expect: [uptime.all >= 90%]}
 YAML
 expect 0 "the same line twice" "$NINES" sweep twice.yaml -q --method exact --format junit
-says out "passes at 3 points"
+says out "passes for 3 designs"
 expect 0 "numbers in JSON" "$NINES" sweep twice.yaml -q --method exact --format json
 python3 -c "
 import json
@@ -125,6 +125,6 @@ kill -INT $first
 status=0
 wait $first || status=$?
 [ $status = 6 ] || fail "an interrupted sweep ends with $status"
-grep -q -- '--resume goes on' first.err || fail "an interrupted sweep does not say how to go on"
+grep -q -- 'Continue with --resume' first.err || fail "an interrupted sweep does not say how to go on"
 [ ! -e both.h5 ] || fail "an interrupted sweep writes a result"
 finish

@@ -8,7 +8,7 @@ sh -c "$limited" sh version >/dev/null 2>&1 || { echo "skipped: nines does not s
 
 refused() {
   expect 1 "$* on too many threads" sh -c "$limited" sh "$@" --jobs 100
-  says err "use fewer --jobs"
+  says err "Use fewer --jobs"
   one_error
 }
 

@@ -17,7 +17,7 @@ grep -aq "$said" answer.h5 || fail "the file does not say it"
 
 # If the cluster carries its load only sometimes, the answer says for which share of the time.
 expect 0 "now and then" "$NINES" run camunda-three-zones --set cluster.load.processInstances=250/s --set cluster.resources.cpu=2 --set cluster.service.storage=0 --set "expect=[throughput.healthy >= 0/s]" --replications 50
-grep -qE "carries its load of 250/s only [0-9.]+ % of the time" out || fail "no share of time"
+grep -qE "sustains its load of 250/s only [0-9.]+ % of the time" out || fail "no share of time"
 expect 4 "the load is expected to be carried" "$NINES" run camunda-three-zones --set cluster.load.processInstances=250/s --set cluster.resources.cpu=2 --set cluster.service.storage=0 --set "expect=[demand_met >= 99%]" --method exact
 says out "Not met: demand_met >= 99%"
 

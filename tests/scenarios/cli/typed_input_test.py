@@ -76,7 +76,7 @@ class ShortNames(InFolder):
         for settings in (("cluster.learners=1", "members=3"), ("members=3", "cluster.learners=1"), ("cluster.learners=1", "brokers=4")):
             self.assertEqual(self.members("etcd-three-zones", *settings), (4, 3, 1), settings)
         done = self.nines("validate", "etcd-three-zones", *with_settings("cluster.learners=1", "brokers=3"), code=3)
-        self.assertIn("counts the learners too", done.stderr)
+        self.assertIn("includes the learners", done.stderr)
 
     def test_they_are_keys_of_a_scenario(self) -> None:
         in_file = self.values(self.file(FIVE + "members: 3\nrtt: 2ms\n"))
@@ -85,7 +85,7 @@ class ShortNames(InFolder):
         self.assertEqual(self.members(self.file(short)), (4, 3, 1))
         self.assertEqual(self.members(self.file(short), "members=5"), (6, 5, 1))
         both = FIVE.replace("brokers: 5", "brokers: 5, members: 3")
-        self.assertIn("either members or brokers", self.nines("validate", self.file(both), code=3).stderr)
+        self.assertIn("either 'members' or 'brokers'", self.nines("validate", self.file(both), code=3).stderr)
 
     def test_a_round_trip_may_be_one_time(self) -> None:
         text = FIVE.replace("  nodePools", "  distances: [{between: [us-east-1/a, us-east-1/b], rtt: RTT}]\n  nodePools")
@@ -198,7 +198,7 @@ class Numbers(InFolder):
 class Sweeps(InFolder):
     def test_a_design_that_cannot_be_solved_names_the_method_to_give(self) -> None:
         done = self.nines("sweep", "etcd-three-zones", "--rtt", "150ms", "--vary", "election-timeout=100ms", code=7)
-        self.assertIn("give --method simulate", " ".join(done.stdout.split()))
+        self.assertIn("Use --method simulate", " ".join(done.stdout.split()))
 
     def test_an_incident_stops_only_the_command_that_plays_it(self) -> None:
         name = self.file(FIVE + INCIDENTS + "expect: [uptime.all >= 99%]\n")
@@ -206,7 +206,7 @@ class Sweeps(InFolder):
         self.assertEqual(len(rows.splitlines()), 2)
         self.assertEqual({path.split(".")[1] for path in self.values("best.yaml") if path.startswith("incidents.")}, {"first"})
         self.assertIn("'last' does not fit this design", self.nines("run", name, "--set", "members=3", "--method", "exact").stderr)
-        self.assertIn("nothing is called 'broker-4'", self.nines("incident", name, "--set", "members=3", code=3).stderr)
+        self.assertIn("there is no element named 'broker-4'", self.nines("incident", name, "--set", "members=3", code=3).stderr)
         self.nines("validate", self.file(FIVE + INCIDENTS.replace("broker-4", "broker-9")), "--set", "members=3", code=3)
 
     def test_a_region_that_the_cloud_lacks_is_questioned(self) -> None:
@@ -271,11 +271,11 @@ class Options(InFolder):
         for command in commands:
             errors = self.nines(command, "-q", "--verbose", "-j0", code=2).stderr  # The wrong value keeps the command from starting.
             self.assertIn("--jobs needs a number", errors)
-            self.assertNotIn("takes no", errors)
+            self.assertNotIn("has no option", errors)
 
     def test_an_unknown_name_gets_the_nearest_three(self) -> None:
         for word, first in (("kraft", "kraft-three-zones"), ("etcd", "etcd-five-nodes")):
-            self.assertRegex(self.nines("run", word, code=8).stderr, rf"the nearest of \d+ are {first}, [\w-]+ and [\w-]+\. 'nines list'")
+            self.assertRegex(self.nines("run", word, code=8).stderr, rf"the closest of the \d+ choices are {first}, [\w-]+ and [\w-]+\. 'nines list'")
 
 
 if __name__ == "__main__":

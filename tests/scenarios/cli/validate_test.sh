@@ -22,14 +22,14 @@ cp "$here/../../../scenarios/catalog/prices/own-hardware.yaml" prices.yaml
 
 cat >wanted <<'END'
 small.yaml,valid,a scenario,nines run small.yaml
-sweep.yaml,"valid, 2 points",a sweep,nines sweep sweep.yaml
+sweep.yaml,"valid, 2 designs",a sweep,nines sweep sweep.yaml
 incident.yaml,valid,an incident,nines incident incident.yaml
 needs.yaml,valid,a file of requirements,nines advise needs.yaml
 prices.yaml,valid,a catalogue of kind Prices,nines run SCENARIO --set catalogs.prices=prices.yaml
 run.h5,valid,the result of a run,nines report run.h5
-run.json,valid,the answer of a run,nines report run.json
-sweep.h5,valid,the result of a sweep or an advice,nines report sweep.h5
-sweep.h5.journal,"valid, 2 finished units",the journal of a sweep,nines merge sweep.h5.journal
+run.json,valid,the JSON result of a run,nines report run.json
+sweep.h5,valid,the result of a sweep or of nines advise,nines report sweep.h5
+sweep.h5.journal,"valid, 2 finished work items",the journal of a sweep,nines merge sweep.h5.journal
 team/deploy/values.yaml,valid,a file of Helm values,nines run team/deploy/values.yaml
 compose.yaml,valid,a Compose file,nines run compose.yaml
 log.csv,"valid, 1 record",a table of incidents,nines fit log.csv --elements N --window TIME
@@ -58,7 +58,7 @@ head -c 200 run.json >cut.json
 for file in cut.h5 cut.json; do expect 8 "$file" "$NINES" validate $file; done
 echo 'colour: blue' >other.yaml
 expect 3 "an unknown file" "$NINES" validate other.yaml
-says out "no kind of file that nines knows"
+says out "an unknown kind of file"
 expect 0 "markup in a source" "$NINES" validate small.yaml --explain --format markdown --set 'faults.node-loss.source="<script>x</script> [a](b) |"'
 says out '\<script\>x\</script\> \[a\](b) \|'
 finish

@@ -77,7 +77,7 @@ class Scope(unittest.TestCase):
             scope = result.get("evaluations", [result])[0]["design_verdict"]["scope"]
             self.assertEqual((scope["judged"], scope["left_out"][0]["file"]), (["layout.zones >= 1"], "values.yaml"))
             self.assertTrue(scope["assumed"])
-        self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT), "^2 scenarios: 2 met; 1 with parts left out")
+        self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT), "^2 scenarios: 2 met \\(1 only partly judged\\)")
 
     def test_a_written_import_leaves_out_the_same_as_its_files(self):
         (self.folder / "values.yaml").write_text(FILES["values"] + "  command: [start, --password=made-up]\n")
@@ -100,11 +100,11 @@ class Scope(unittest.TestCase):
         (self.folder / "a.yaml").write_text(text)
         (self.folder / "b.yaml").write_text(text.replace("4/year", "5/year"))
         line = "compare a.yaml b.yaml --policy safety --method simulate --replications 4"
-        self.assertRegex(self.nines(line), r"^Passed: \d+ checks, but harm is not ruled out")
+        self.assertRegex(self.nines(line), r"^Passed: \d+ checks, but a regression cannot be ruled out")
         self.nines(line + " --strict", 7)
 
     def test_an_advice_a_validation_and_a_stored_sweep_have_the_scope(self):
-        self.assertIn("in the part that is judged", self.nines("validate imported.yaml"))
+        self.assertIn("in the part that is checked", self.nines("validate imported.yaml"))
         self.assertIn("The verdict covers", self.nines("advise kraft-three-zones --machine m6i.large --only regions=1"))
         self.nines("sweep imported.yaml --vary partitions=1,3 -o s.h5")
         self.assertTrue(json.loads(self.nines("report s.h5 --scorecard --format json"))["designs"][0]["partly_judged"])
@@ -116,7 +116,7 @@ class Scope(unittest.TestCase):
         self.assertNotIn("together", self.nines("run two.yaml --set 'expect=[uptime.all >= 99.8%]'" + EXACT))
         self.assertNotIn("met by each", self.nines("run two.yaml --set 'expect=[a.uptime.all >= 99.93%]'" + EXACT))
         for line in ("run two.yaml one.yaml --full", "sweep two.yaml --vary topology.nodePools.pool.nodes=3,4 --full", "compare two.yaml two.yaml"):
-            self.assertRegex(self.nines(line + EXACT), r"each figure is that of the worst one.* 99.90\d %")
+            self.assertRegex(self.nines(line + EXACT), r"each figure shows the worst cluster.* 99.90\d %")
 
     def test_the_mean_partition_is_given_where_it_is_down_far_less(self):
         for line in ("run free.yaml", "run free.yaml free.yaml", "sweep free.yaml --vary zones=1,3", "compare free.yaml free.yaml"):

@@ -95,14 +95,14 @@ class Verdicts(unittest.TestCase):
 
     def test_explain_writes_only_changes_that_were_judged_together(self):
         text = self.text("explain etcd-three-zones")
-        self.assertRegex(text, r"Best change copy the data to another region every day.*saves 1\d min a year")
+        self.assertRegex(text, r"Best change copy the data to another region every day.*saves 1\d min of downtime a year")
         self.assertEqual(text.count("Write"), 2)
 
     def test_the_terminal_and_the_paper_recommend_the_same_design(self):
         text = self.text("compare cold.yaml warm.yaml two.yaml --method exact --full -o c.html", more=("--title", "Our plan", "--author", "Ada"))
         self.assertRegex(text, r"Recommended: warm\.yaml, for .* cold\.yaml, costs \S+ USD less, but is ruled out")
         self.assertRegex(text, "Worth it.* no: it is ruled")
-        self.assertIn("the cheapest; but it is less safe than two.yaml: if a region is destroyed, it loses up to 11 min of data instead of none", text)
+        self.assertIn("the cheapest, but it is less safe than two.yaml: if a region is destroyed, it loses up to 11 min of data instead of none", text)
         page = (self.folder / "c.html").read_text()
         for words in ("Recommended: warm.yaml, for", "3 zones, warm standby (warm.yaml)", "Camunda 8.9", "Region eu-west-3", "Our plan", "Ada"):
             self.assertIn(words, page)
@@ -151,7 +151,7 @@ class Verdicts(unittest.TestCase):
 
     def test_an_earlier_advice_keeps_its_product(self):
         self.nines("advise --profile etcd-3.6 --region frankfurt --machine m6i.large --only regions=1 --only copies=3 --max-loss 1h -o n.h5")
-        self.assertIn("Take 3 members", self.text("advise --from n.h5 --uptime 99.9%"))
+        self.assertIn("Run 3 members", self.text("advise --from n.h5 --uptime 99.9%"))
 
     def test_a_load_means_the_same_in_all_commands(self):
         self.assertIn("10.4 needed", self.text("run cold.yaml --method exact --load 300,000/day"))
@@ -173,10 +173,10 @@ class Verdicts(unittest.TestCase):
         three = (*sites, "{north: {}, south: {}, office: {small: true}}")
         text = self.text(call + "--rpo 0s --rto 1h", more=three, codes=(0,))
         self.assertEqual(text, self.text(call + "--max-loss 0s --max-recovery 1h", more=three))
-        self.assertIn("Take 3 members", text)
+        self.assertIn("Run 3 members", text)
         self.assertIn("backup: {every: 24h", (self.folder / "a.yaml").read_text())
         self.assertIn("is given twice", self.nines(call + "--rpo 0s --max-loss 1h", more=three, codes=(2,)).stderr)
-        self.assertIn("Two sites cannot keep a majority after either fails. Add a third.",
+        self.assertIn("With only two sites, the loss of one can break the quorum. Add a third site.",
                       self.text(call + "--rpo 0s", more=(*sites, "{north: {}, south: {}}"), codes=(4,)))
 
     def test_managed_opensearch_takes_memory_before_cores(self):

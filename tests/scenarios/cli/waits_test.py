@@ -63,9 +63,9 @@ class Waits(unittest.TestCase):
 
     def test_a_stopped_sweep_prints_the_rows_that_it_has(self) -> None:
         with started("sweep etcd-three-zones --vary election-timeout=1s,5min") as terminal:
-            self.assertEqual(terminal.interrupt_after("1 of 2 points"), INTERRUPTED)
+            self.assertEqual(terminal.interrupt_after("1 of 2 designs"), INTERRUPTED)
         self.assertRegex(terminal.shown, ONE_ROW_OF_TWO)
-        self.assertIn("some points have no figures", terminal.shown)
+        self.assertIn("some designs have no figures", terminal.shown)
 
     def test_a_stopped_advice_says_so_and_writes_no_file(self) -> None:
         with tempfile.TemporaryDirectory() as folder:

@@ -240,8 +240,8 @@ TEST(ImportHelm, IsRefusedWithEveryErrorAtItsPlace) {
   const auto errors = [](const std::string& values) { return import_helm({values}).errors; };
   EXPECT_EQ(errors(""), "a.yaml:0:0: the file is empty; to use the chart's defaults, leave the file out\n");
   EXPECT_EQ(errors("# nothing\n"), "a.yaml:0:0: the file is empty; to use the chart's defaults, leave the file out\n");
-  EXPECT_EQ(errors(std::string("a\0b", 3)), "a.yaml:1:2: a NUL byte; a file of values is a text in UTF-8\n");
-  EXPECT_EQ(errors("a: &x [*x]\n"), "a.yaml:1:8: an alias inside of what it names: a circle without end\n");
+  EXPECT_EQ(errors(std::string("a\0b", 3)), "a.yaml:1:2: found a NUL byte; a file of values must be UTF-8 text\n");
+  EXPECT_EQ(errors("a: &x [*x]\n"), "a.yaml:1:8: this alias refers to a value that contains it, which creates a cycle\n");
   EXPECT_EQ(errors("- a\n"), "a.yaml:1:1: a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'\n");
   EXPECT_EQ(errors("a: 1\na: 2\n"), "a.yaml:2:1: the key 'a' is listed twice\n");
   EXPECT_EQ(errors("orchestration: 3\n"), "a.yaml:1:16: orchestration: expected a map of keys, not a single value\n");
@@ -267,7 +267,7 @@ TEST(ImportHelm, IsNotBlownUpByAliases) {
     for (int i = 0; i < 9; ++i) bomb += (i > 0 ? ", " : "") + below;
     bomb += "]\n";
   }
-  EXPECT_THAT(import_helm({bomb}).errors, HasSubstr("with aliases written out more than 500000 values"));
+  EXPECT_THAT(import_helm({bomb}).errors, HasSubstr("with its aliases expanded, the file has more than 500000 values"));
 }
 
 // Compares the complete text of an import. `NINES_GOLDEN=1 tests_scenarios --gtest_filter='*AsAWholeReads*'` writes the expected text again.

@@ -82,7 +82,7 @@ TEST(FilmQuorum, CountsInSyncReplicasAndControllersForKafka) {
 
 TEST(FilmCaptions, EndWhenClientsHaveLeftTheSilentServer) {
   const Filmed five("etcd-five-nodes", {"stop", "us-east-1/a"});
-  EXPECT_THAT(five.caption(38s), HasSubstr("Clients stay with a silent server"));
+  EXPECT_THAT(five.caption(38s), HasSubstr("Clients stay connected to an unresponsive server"));
   EXPECT_EQ(five.caption(55s), "The cluster accepts writes. Zone a is lost. The cluster has 3 of 5 replicas up and needs 3, so no more may fail.");
   EXPECT_EQ(five.caption(89s), "The cluster accepts writes. The cluster has 5 of 5 replicas up and needs 3, so 2 may fail.");
 }

@@ -93,11 +93,11 @@ TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
   EXPECT_THAT(
       h.line("Outage"),
       ContainsRegex(
-          "^1[5-9] % of the writes fail for .*, and 1 of 6 ranges is unresponsive \\(number 2\\), because a leader or its disk stands still$"));
+          "^1[5-9] % of the writes fail for .*, and 1 of 6 ranges is unresponsive \\(number 2\\), because a leader or its disk hangs$"));
   EXPECT_THAT(h.line("Recovery"), ContainsRegex("^back to normal only .* the end of the fault$"));
   const Film film = film_of(h.scenario, h.played);
   EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(),
-                          [](const Film::Event& event) { return event.text.starts_with("A leader or its disk stands still"); }));
+                          [](const Film::Event& event) { return event.text.starts_with("A leader or its disk hangs"); }));
 }
 
 TEST(PartialOutage, AnOutageOfTheWholeClusterIsSaidOnce) {
@@ -188,7 +188,7 @@ TEST(ScriptedFollower, NeedsAPlaceApartFromTheLeader) {
   EXPECT_EQ(History(ranges, "{length: 5s, script: [{at: 1s, on: follower, fault: zone-outage}]}").played.incident.script.at(0).on.at(0),
             "us-east-1/b");
   EXPECT_THAT(read(ranges, "incidents: {it: [{at: 1s, fault: region-outage, on: follower}]}").error().at(0).what, HasSubstr("in one region"));
-  EXPECT_THAT(read(ranges, "incidents: {it: [{at: 1s, fault: cut, on: [follower, follower]}]}").error().at(0).what, HasSubstr("different ones"));
+  EXPECT_THAT(read(ranges, "incidents: {it: [{at: 1s, fault: cut, on: [follower, follower]}]}").error().at(0).what, HasSubstr("two different elements"));
 }
 
 TEST(OneWayCut, NamesItsDirection) {

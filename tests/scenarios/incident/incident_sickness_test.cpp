@@ -177,8 +177,8 @@ TEST(SickBroker, WrongScriptsAreRefused) {
   EXPECT_THAT(error(incident("{at: 1s, fault: full-disk, on: us-east-1/a}")), HasSubstr("hits one broker"));
   EXPECT_THAT(error("script: [{at: 1s, fault: full-disk, on: broker-0}]"), HasSubstr("only the script of an incident"));
   EXPECT_THAT(error(incident("{at: 1s, fault: slow-cpu, on: leader, loss: 100%}")), HasSubstr("less than 100 %"));
-  EXPECT_THAT(error(incident("{at: 1s, fault: slow-cpu, on: leader, extraDelay: 1s}")), HasSubstr("extraDelay belongs"));
-  EXPECT_THAT(error(incident("{at: 1s, fault: stop, on: leader, loss: 1%}")), HasSubstr("loss belongs"));
+  EXPECT_THAT(error(incident("{at: 1s, fault: slow-cpu, on: leader, extraDelay: 1s}")), HasSubstr("extraDelay applies only"));
+  EXPECT_THAT(error(incident("{at: 1s, fault: stop, on: leader, loss: 1%}")), HasSubstr("loss applies only"));
   EXPECT_THAT(error("faults: {hot: {scope: node, effect: slow-cpu, rate: 1/year, duration: 1h}}"), HasSubstr("needs a loss"));
 }
 

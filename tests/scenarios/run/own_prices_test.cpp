@@ -69,7 +69,7 @@ TEST(OwnMachines, HaveTheirSizeAndARangeOfSpeedsUnlessOneIsGiven) {
 TEST(OwnMachines, ReplaceATypeOfTheCatalogueAndYieldToThePool) {
   EXPECT_EQ(machine({{"topology.machines", "{m6i.large: {cores: 6, memory: 8GiB}}"}, pool("type", "m6i.large")}).cores, 6);
   EXPECT_EQ(machine({pool("cores", "16")}).cores, 16);
-  EXPECT_THAT(warnings({pool("cores", "16")}), HasSubstr("the price of an unchanged small"));
+  EXPECT_THAT(warnings({pool("cores", "16")}), HasSubstr("the price of a standard small"));
   EXPECT_EQ(warnings({pool("cores", "16"), pool("price", "200 EUR/month")}), "");
   EXPECT_EQ(warnings({pool("cores", "8")}), "");
 }

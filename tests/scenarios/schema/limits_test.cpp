@@ -25,15 +25,15 @@ TEST(Limits, ALineOfTenMegabytesIsTooMuch) {
 }
 
 TEST(Limits, ALineLongerThanAnyScreenIsRefused) {
-  EXPECT_EQ(refusal("name: " + std::string(20'000, 'x')), "1:10001: the line is longer than 10000 bytes; break it\n");
+  EXPECT_EQ(refusal("name: " + std::string(20'000, 'x')), "1:10001: the line is longer than 10000 bytes; split it\n");
 }
 
 TEST(Limits, BracketsNestedTwoHundredThousandDeepAreRefused) {
   std::string text;
   for (int i = 0; i < 200; ++i) text += std::string(1000, '[') + '\n';
-  EXPECT_NE(refusal(text).find("nested more than 32 levels deep; no scenario needs that\n"), std::string::npos);
-  EXPECT_EQ(refusal("a: " + repeated("{b: ", 2000)), "1:128: nested more than 32 levels deep; no scenario needs that\n");
-  EXPECT_EQ(refusal(repeated("- ", 2000)), "1:65: nested more than 32 levels deep; no scenario needs that\n");
+  EXPECT_NE(refusal(text).find("nested more than 32 levels deep, which is the limit for a scenario\n"), std::string::npos);
+  EXPECT_EQ(refusal("a: " + repeated("{b: ", 2000)), "1:128: nested more than 32 levels deep, which is the limit for a scenario\n");
+  EXPECT_EQ(refusal(repeated("- ", 2000)), "1:65: nested more than 32 levels deep, which is the limit for a scenario\n");
 }
 
 TEST(Limits, AsManyLevelsAsAreAllowedAreReadAndOneMoreIsNot) {
@@ -50,8 +50,8 @@ TEST(Limits, ABombOfAliasesDoesNotGoOff) {
     bomb += name + ": &" + name + " [" + previous + repeated(", " + previous, 9) + "]\n";
   }
   const std::string said = refusal(bomb);
-  EXPECT_NE(said.find("1:5: anchors (&name) are not read; write the values out\n"), std::string::npos) << said;
-  EXPECT_NE(said.find("2:10: aliases (*name) are not read; write the values out\n"), std::string::npos) << said;
+  EXPECT_NE(said.find("1:5: anchors (&name) are not supported; write the values out\n"), std::string::npos) << said;
+  EXPECT_NE(said.find("2:10: aliases (*name) are not supported; write the values out\n"), std::string::npos) << said;
 }
 
 TEST(Limits, AHundredErrorsAreShownAndTheRestCounted) {
@@ -66,7 +66,7 @@ TEST(Limits, AHundredErrorsAreShownAndTheRestCounted) {
 TEST(Limits, MoreValuesThanAnyScenarioNeedsAreRefused) {
   std::string text = "list:\n";
   for (int line = 0; line < 100; ++line) text += "  - [" + repeated("1,", 2500) + "1]\n";
-  EXPECT_EQ(refusal(text), "81:4684: more than 200000 values; no scenario needs that\n");
+  EXPECT_EQ(refusal(text), "81:4684: more than 200000 values, which is the limit for a scenario\n");
 }
 
 TEST(Limits, MoreElementsThanAnyScenarioNeedsAreRefused) {
@@ -74,7 +74,7 @@ TEST(Limits, MoreElementsThanAnyScenarioNeedsAreRefused) {
   for (int i = 0; i < 25'000; ++i) zones += (i % 1000 == 0 ? ",\n      z" : ",z") + std::to_string(i);
   std::string text = three_zones();
   text.replace(text.find("[a, b, c]"), 9, zones + "]");
-  EXPECT_NE(refusal(text).find("5:38: a list of more than 20,000 elements; no scenario needs that\n"), std::string::npos);
+  EXPECT_NE(refusal(text).find("5:38: the list exceeds the limit of 20,000 elements\n"), std::string::npos);
 
   std::string zones_that_fit = "[z";
   for (int i = 0; i < 1200; ++i) zones_that_fit += ",z" + std::to_string(i);
@@ -86,7 +86,7 @@ TEST(Limits, MoreElementsThanAnyScenarioNeedsAreRefused) {
 TEST(Limits, MoreNamesThanAnyScenarioNeedsAreRefused) {
   std::string faults = "faults:\n", pools = "\n", clusters = "clusters:\n";
   for (int i = 0; i < 1001; ++i) faults += "  f" + std::to_string(i) + ": off\n";
-  EXPECT_NE(refusal(three_zones(faults)).find("more than 1,000 names"), std::string::npos);
+  EXPECT_NE(refusal(three_zones(faults)).find("the limit of 1,000 names"), std::string::npos);
 
   for (int i = 0; i < 101; ++i) pools += "    p" + std::to_string(i) + ": {zones: us-east-1/a, nodes: 1}\n";
   std::string text = three_zones();
@@ -114,8 +114,8 @@ TEST(Limits, ANameOrATextWithoutEndIsRefused) {
 }
 
 TEST(Limits, NulAndControlBytesAreNoText) {
-  EXPECT_EQ(refusal(std::string("a: 1\nb: \0", 9)), "2:4: a NUL byte; a scenario is a text in UTF-8\n");
-  EXPECT_EQ(refusal("a: \x1b[31mred"), "1:4: a control character; a scenario is plain text\n");
+  EXPECT_EQ(refusal(std::string("a: 1\nb: \0", 9)), "2:4: found a NUL byte; a scenario must be UTF-8 text\n");
+  EXPECT_EQ(refusal("a: \x1b[31mred"), "1:4: found a control character; a scenario must be plain text\n");
 }
 
 TEST(Limits, WhatIsNoUtf8IsRefused) {

@@ -91,7 +91,7 @@ TEST(Trace, ThatDoesNotFitIsRefusedWhereItIsWrong) {
   EXPECT_EQ(outcome("{file: l, scope: node}", "start,end\n0,1\n"),
             "log.csv 1:1: there is no column named 'element', and the scope node has 3 elements. Name the column with 'columns.element: NAME'\n");
   EXPECT_EQ(outcome("{file: l, columns: {start: begun}}", two_nodes),
-            "log.csv 1:1: there is no column named 'begun'; there are start, end, element, cause\n");
+            "log.csv 1:1: there is no column named 'begun'; the choices are start, end, element, cause\n");
   EXPECT_EQ(outcome("l", "start,end,element\n5,1,brokers-0\n"), "log.csv 2:1: it ends before it starts\n");
   EXPECT_EQ(outcome("l", "start,end,element\n0,,brokers-0\nx,1,\n"),
             "log.csv 2:1: 'end' is ''; if the outage was still open, say until when it counts: 'columns.openUntil: 2025-12-31'\n3:1: 'start' is 'x'; "

@@ -118,7 +118,7 @@ class Workbench(unittest.TestCase):
     def test_the_film_covers_a_failover(self):
         film = self.server.ask("film", text=self.design("load=5/s", TWO_REGIONS)["text"], fault="eu-west-2")
         self.assertGreater(int(re.search(r"--for (\d+)s", film["command"])[1]), 15 * 60)
-        self.assertRegex(film["story"][1], "15 min.*people fail over")
+        self.assertRegex(film["story"][1], "15 min.*operators fail over")
         self.assertNotIn("does not recover", film["story"][-1])
 
     def test_the_film_goes_on_after_a_fault_until_a_slow_start_has_ended(self):

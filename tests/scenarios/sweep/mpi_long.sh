@@ -52,7 +52,7 @@ fi
 status=0
 ranks 1 "$mpi" sweep simulated.yaml --jobs 20 -q : -n 1 sh -c 'ulimit -s 250000; ulimit -v 4000000; exec "$0"' "$mpi" >out.txt 2>err.txt || status=$?
 [ $status = 1 ] || fail "a rank without threads ends the job with $status: $(cat err.txt)"
-grep -q 'use fewer --jobs' err.txt || fail "a rank without threads does not say what to do: $(cat err.txt)"
+grep -q 'Use fewer --jobs' err.txt || fail "a rank without threads does not say what to do: $(cat err.txt)"
 
 # After Ctrl-C or scancel, every rank gets SIGTERM. The first one must live long enough to say how to resume.
 ranks 2 sh -c 'echo $$ >>pids; exec "$@"' sh "$mpi" sweep simulated.yaml --replications 20000 -o stopped.h5 -q >out.txt 2>err.txt &

@@ -23,7 +23,7 @@ sed 's/cluster.replication: \[1, 3\]/cluster.replication: [1, 9]/' solved.yaml >
 status=0
 ranks 3 "$mpi" sweep invalid.yaml -o wrong.h5 -q >out.txt 2>err.txt || status=$?
 [ $status = 3 ] || fail "a point that is no scenario ends with $status: $(cat err.txt)"
-[ "$(grep -c 'a replication of 9 needs as many brokers' err.txt)" = 1 ] || fail "not one rank says what is wrong with a point: $(cat err.txt)"
+[ "$(grep -c 'a replication factor of 9 needs at least as many brokers' err.txt)" = 1 ] || fail "not one rank says what is wrong with a point: $(cat err.txt)"
 
 # A batch with a bad file. The other ranks get its texts from the first.
 mkdir batch

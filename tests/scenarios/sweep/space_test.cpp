@@ -85,7 +85,7 @@ TEST(Space, NamesTheValuesThatCannotMeet) {
   const Space space = valid("{axes: {cluster.brokers: [3, 5], cluster.replication: [3, 5]}}");
   const auto scenario = space.scenario(1);
   ASSERT_FALSE(scenario.has_value());
-  EXPECT_EQ(lines(scenario.error()), "13:66: a replication of 5 needs as many brokers; there are 3 (at cluster.brokers=3, cluster.replication=5)\n");
+  EXPECT_EQ(lines(scenario.error()), "13:66: a replication factor of 5 needs at least as many brokers, but the cluster has 3 (at cluster.brokers=3, cluster.replication=5)\n");
   EXPECT_TRUE(space.scenario(3).has_value());
 }
 
@@ -194,7 +194,7 @@ TEST(Space, RefusesAValueThatCanBeAtNoPoint) {
   EXPECT_NE(said.find("zeebe-9.9"), std::string::npos) << said;
   EXPECT_NE(said.find("(at cluster.partitions=1, cluster.profile=zeebe-9.9)"), std::string::npos) << said;
   EXPECT_EQ(refusal("{axes: {cluster.replication: [1, 7]}}"),
-            "13:41: a replication of 7 needs as many brokers; there are 3 (at cluster.replication=7)\n");
+            "13:41: a replication factor of 7 needs at least as many brokers, but the cluster has 3 (at cluster.replication=7)\n");
 }
 
 TEST(Space, HasAMillionPointsAsEasilyAsTen) {

@@ -12,5 +12,5 @@ cluster:
   partitions: 3
   replication: *three
   load: {appends: 10/s, size: 1KiB}
-# expect: 11:12: anchors (&name) are not read; write the values out
-# expect: 13:16: aliases (*name) are not read; write the values out
+# expect: 11:12: anchors (&name) are not supported; write the values out
+# expect: 13:16: aliases (*name) are not supported; write the values out

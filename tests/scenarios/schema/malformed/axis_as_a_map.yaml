@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster: {brokers: [3, 5]}}}
-# expect: 15:26: unknown key 'brokers'; there are from, to, step, values, spacing, zip, labels
+# expect: 15:26: unknown key 'brokers'; the choices are from, to, step, values, spacing, zip, labels

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.replicas: [1, 3]}}
-# expect: 15:16: this axis does not fit: unknown key 'replicas'; there are profile, nodePool, brokers, partitions, replication, learners, promotion, witness, selfHealing, spread, placement, load, state, start, unseal, compression, compressionRatio, client, raft, inSync, controllers, topics, service, resources, footprint, history, flowControl, components
+# expect: 15:16: this axis does not fit: unknown key 'replicas'; the choices are profile, nodePool, brokers, partitions, replication, learners, promotion, witness, selfHealing, spread, placement, load, state, start, unseal, compression, compressionRatio, client, raft, inSync, controllers, topics, service, resources, footprint, history, flowControl, components

@@ -13,5 +13,5 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.partitions: [1, null, 3], cluster.brokers: [3, 3]}}
-# expect: 15:40: an element without a value
+# expect: 15:40: this element has no value
 # expect: 15:71: 3 is given twice; each value of an axis makes points of its own

@@ -2,4 +2,4 @@
 metadata:
   name: x
   question: How long: days or hours?
-# expect: 4:21: not valid YAML: a ':' where no key can end; a text that holds ': ' needs quotes
+# expect: 4:21: not valid YAML: unexpected ':'; a string that contains ': ' needs quotes

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   components: {optimize: {nodePool: data}}
-# expect: 15:37: there is no node pool named 'data'; there is only brokers
+# expect: 15:37: there is no node pool named 'data'; the only choice is brokers

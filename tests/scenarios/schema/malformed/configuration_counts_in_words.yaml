@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {configurationCounts: committed}
-# expect: 15:31: 'committed' is not known here; there are appended, applied
+# expect: 15:31: 'committed' is not known here; the choices are appended, applied

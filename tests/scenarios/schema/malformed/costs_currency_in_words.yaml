@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {currency: euro}
-# expect: 15:19: expected a currency of three capitals such as 'USD', not 'euro'
+# expect: 15:19: expected a three-letter currency code such as 'USD', not 'euro'

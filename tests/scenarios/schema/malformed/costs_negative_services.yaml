@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {services: {nat-gateway: -1}}
-# expect: 15:33: expected a decimal number from 0 on, with six decimals at most, such as '0.192', not '-1'
+# expect: 15:33: expected a non-negative number with at most six decimals, such as '0.192', not '-1'

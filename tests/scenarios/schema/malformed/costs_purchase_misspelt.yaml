@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {purchase: reserved}
-# expect: 15:19: 'reserved' is not known here; there are on-demand, reserved-1y, reserved-3y, spot
+# expect: 15:19: 'reserved' is not known here; the choices are on-demand, reserved-1y, reserved-3y, spot

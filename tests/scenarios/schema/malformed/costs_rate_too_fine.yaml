@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {currency: EUR, exchange: {USD: {rate: 0.9212345, date: 2026-07-01, source: a bank}}}
-# expect: 15:47: expected a decimal number from 0 on, with six decimals at most, such as '0.192', not '0.9212345'
+# expect: 15:47: expected a non-negative number with at most six decimals, such as '0.192', not '0.9212345'

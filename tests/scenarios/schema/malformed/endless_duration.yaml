@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   client: {timeout: 101years}
-# expect: 15:21: 101years is out of range: expected more than nothing to 100years
+# expect: 15:21: 101years is out of range: expected more than 0s to 100years

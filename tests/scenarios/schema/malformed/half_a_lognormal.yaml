@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: {lognormal: {median: 1h}}}}
-# expect: 15:46: a lognormal law is given by median and sigma, or by mean and p99
+# expect: 15:46: a lognormal distribution needs either median and sigma, or mean and p99

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: {lognormal: {mean: 1h, p99: 100h}}}}
-# expect: 15:62: no lognormal law has a p99 of more than 14.9 times its mean; give median and sigma
+# expect: 15:62: no lognormal distribution has a p99 of more than 14.9 times its mean; give median and sigma

@@ -13,6 +13,6 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 incidents: {x: {cluster: orders, length: 100days, clients: {routing: event}, script: [{at: 1s, fault: stop, on: broker-0, for: 1s}]}}
-# expect: 15:26: there is no cluster named 'orders'; there is only cluster
+# expect: 15:26: there is no cluster named 'orders'; the only choice is cluster
 # expect: 15:42: 100days is out of range: expected 1s to 604800s
 # expect: 15:70: 'event' is not known here; did you mean 'even'?

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: [1h, 2h]}}
-# expect: 15:34: expected a duration such as '10min' or a law such as {exponential: {mean: 15min}}, not a list
+# expect: 15:34: expected a duration such as '10min' or a distribution such as {exponential: {mean: 15min}}, not a list

@@ -13,4 +13,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 10:3: merge keys (<<) are not read; write the values out
+# expect: 10:3: merge keys (<<) are not supported; write the values out

@@ -36,5 +36,5 @@ incidents: {zone-dies: [{at: 3min, fault: third, on: us-east-1, for: 0min}]}
 sweep: {axes: {cluster.replication: [1, 3]}, where: replication < brokers}
 expect: [nines >= 3, failover.p99 <= 10s, cost.month < 1500 USD, throughput.healthy > 10/s, cluster.uptime.all >= 101%]
 # expect: 16:57: 3 replicas of a partition need as many brokers; us-east-1/a has 1
-# expect: 35:70: 0min is out of range: expected more than nothing to 100years
+# expect: 35:70: 0min is out of range: expected more than 0s to 100years
 # expect: 37:93: a fraction must be between 0% and 100%

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 6:45: expected a name of letters, digits, '-', '_' and '.'; other YAML readers take no for something else, so write it in quotes: "no"
+# expect: 6:45: expected a name of letters, digits, '-', '_' and '.'; other YAML parsers do not read no as a string, so write it in quotes: "no"

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 4:18: expected a name of letters, digits, '-', '_' and '.'; other YAML readers take 2024 for something else, so write it in quotes: "2024"
+# expect: 4:18: expected a name of letters, digits, '-', '_' and '.'; other YAML parsers do not read 2024 as a string, so write it in quotes: "2024"

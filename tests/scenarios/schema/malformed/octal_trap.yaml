@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 11:12: 012 begins with a zero, which some YAML readers take for octal; leave the zero out
+# expect: 11:12: 012 begins with a zero, so some YAML parsers read it as octal; remove the zero

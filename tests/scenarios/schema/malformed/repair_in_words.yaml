@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {node-loss: {repair: magic}}
-# expect: 15:30: 'magic' is not known here; there are itself, people
+# expect: 15:30: 'magic' is not known here; the choices are itself, people

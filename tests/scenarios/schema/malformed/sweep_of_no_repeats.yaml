@@ -14,5 +14,5 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.replication: [1, 3]}, repeats: 0, method: guess, expect: [uptime.al >= 3%]}
 # expect: 15:55: 0 is out of range: expected 1 to 10000
-# expect: 15:66: 'guess' is not known here; there are simulate, exact, adaptive
+# expect: 15:66: 'guess' is not known here; the choices are simulate, exact, adaptive
 # expect: 15:82: there is no metric named 'uptime.al'; did you mean 'uptime.all'?

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 11:1: a tab in the indentation; YAML indents with spaces
+# expect: 11:1: the indentation contains a tab; YAML requires spaces

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 11:12: tags (!name) are not read; leave it out
+# expect: 11:12: tags (!name) are not supported; remove the tag

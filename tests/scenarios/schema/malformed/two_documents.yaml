@@ -14,4 +14,4 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 ---
 apiVersion: nines/v1
-# expect: 15:1: a second document; one file holds one
+# expect: 15:1: found a second YAML document; a file may contain only one

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: {fixed: 1h, exponential: {mean: 1h}}}}
-# expect: 15:34: expected exactly one law: fixed, exponential, lognormal, weibull, uniform, gamma or pareto
+# expect: 15:34: expected exactly one distribution: fixed, exponential, lognormal, weibull, uniform, gamma or pareto

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 4:18: 'Zürich für alle' is no name; expected a name of letters, digits, '-', '_' and '.'
+# expect: 4:18: 'Zürich für alle' is not a valid name; expected a name of letters, digits, '-', '_' and '.'

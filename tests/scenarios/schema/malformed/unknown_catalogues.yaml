@@ -13,6 +13,6 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 catalogs: {prices: gold, distances: moon, faults: private-cloud}
-# expect: 15:20: there is no price catalogue named 'gold'; there are aws, azure, gcp, hetzner, own-hardware
-# expect: 15:37: there is no distance catalogue named 'moon'; there are aws, azure
-# expect: 15:51: there is no failure catalogue named 'private-cloud'; there are none, cloud-vm, local-dev, on-prem, public-cloud
+# expect: 15:20: there is no price catalogue named 'gold'; the choices are aws, azure, gcp, hetzner, own-hardware
+# expect: 15:37: there is no distance catalogue named 'moon'; the choices are aws, azure
+# expect: 15:51: there is no failure catalogue named 'private-cloud'; the choices are none, cloud-vm, local-dev, on-prem, public-cloud

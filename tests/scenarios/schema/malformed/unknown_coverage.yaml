@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 operations: {coverage: 9to5}
-# expect: 15:24: '9to5' is not known here; there are 24x7, 16x7, 12x5, 8x5
+# expect: 15:24: '9to5' is not known here; the choices are 24x7, 16x7, 12x5, 8x5

@@ -12,4 +12,4 @@ cluster:
   bananas: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 12:3: unknown key 'bananas'; there are profile, nodePool, brokers, partitions, replication, learners, promotion, witness, selfHealing, spread, placement, load, state, start, unseal, compression, compressionRatio, client, raft, inSync, controllers, topics, service, resources, footprint, history, flowControl, components
+# expect: 12:3: unknown key 'bananas'; the choices are profile, nodePool, brokers, partitions, replication, learners, promotion, witness, selfHealing, spread, placement, load, state, start, unseal, compression, compressionRatio, client, raft, inSync, controllers, topics, service, resources, footprint, history, flowControl, components

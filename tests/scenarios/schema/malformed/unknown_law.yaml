@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: {normal: {mean: 1h}}}}
-# expect: 15:35: unknown key 'normal'; there are fixed, exponential, lognormal, weibull, uniform, gamma, pareto, min, max
+# expect: 15:35: unknown key 'normal'; the choices are fixed, exponential, lognormal, weibull, uniform, gamma, pareto, min, max

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 management: {nodePool: brokers, manages: [orders]}
-# expect: 15:43: there is no cluster named 'orders'; there is only cluster
+# expect: 15:43: there is no cluster named 'orders'; the only choice is cluster

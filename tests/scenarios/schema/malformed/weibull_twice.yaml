@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: {weibull: {mean: 1h, scale: 1h, shape: 1}}}}
-# expect: 15:44: a weibull law is given by shape and either scale or mean
+# expect: 15:44: a Weibull distribution needs shape and either scale or mean
