@@ -16,7 +16,7 @@ const cost::Region* region_at(const cost::PriceBook& cloud, std::string_view pla
 std::vector<std::string> cities_of(const cost::PriceBook& cloud);  // In lower case, as users type them: "sao-paulo".
 
 struct UnknownRegion {
-  std::string text;          // "the prices 'aws' know no region 'frankfurt'; did you mean 'eu-central-1'?"
+  std::string text;          // "the price catalogue 'aws' has no region 'frankfurt'; did you mean 'eu-central-1'?"
   std::string meant{};       // The region that the text suggests, if any.
   bool is_misspelt = false;  // A known name is spelt almost the same.
 };

@@ -191,8 +191,9 @@ struct Table<LoadDocument> {
             "size", "Only with appends or throughput: the size of one entry. Default: 1KiB, or 16KiB for Kafka (one producer batch)."),
         optional_field<Real<0, 1'000'000>, &LoadDocument::consumer_groups>(
             "consumerGroups", "Only for Kafka: the number of consumer groups that read each entry. Default: 1."),
-        optional_field<LoadRate, &LoadDocument::stated_rate>(
-            "rate", "The key that --load sets if the scenario has no load. It means processInstances for Camunda, and appends for other products."),
+        optional_field<LoadRate, &LoadDocument::stated_rate>("rate",
+                                                             "The load in the product's own unit. It means processInstances for Camunda, and appends "
+                                                             "for other products. --load sets this key if the scenario has no load."),
         optional_field<PeakRate, &LoadDocument::peak>(
             "peak", "The peak rate of instances, tasks, appends or bytes. The cluster must sustain it while all brokers are healthy."),
         optional_field<Real<10, 24'000>, &LoadDocument::busy_hours>("busyHours",
@@ -608,9 +609,9 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
           "on different nodes, which may share a zone. With 'none', all brokers run on one node."),
       optional_field<PlacementText, &ClusterDocument::placement>(
           "placement",
-          "How replicas are assigned to brokers. 'round-robin' uses consecutively numbered brokers, as Camunda does. "
-          "'across-zones' places replicas as far apart as possible, like rack awareness. 'random' picks any brokers, as "
-          "RabbitMQ does, and the results describe one such placement. Default: from the profile."),
+          "How replicas are assigned to brokers. 'round-robin' uses consecutively numbered brokers. This is what Camunda "
+          "does. 'across-zones' places replicas as far apart as possible, like rack awareness. 'random' picks any brokers, "
+          "as RabbitMQ does, and the results describe one such placement. Default: from the profile."),
       field<LoadText, &ClusterDocument::load>("load", "none", "no load was given",
                                               "What clients do: start process instances, append entries to the log, or nothing."),
       field<Bytes, &ClusterDocument::state>(

@@ -222,7 +222,7 @@ struct Table<LastReplicaDocument> {
   static Fields<LastReplicaDocument> fields() {
     using D = LastReplicaDocument;
     static constexpr Field<D> all[]{
-        field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the disks are lost for good",
+        field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the disks are permanently lost",
                                       "How long operators need to confirm that a majority of the replicas has lost its disks."),
         field<LawText, &D::decision>("decision", "30min", "assumption: somebody has to accept that the last writes may be lost",
                                      "How long operators need to decide to continue with the surviving replicas. The clock "

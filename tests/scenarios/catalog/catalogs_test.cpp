@@ -221,16 +221,18 @@ TEST(Catalogues, DistancesRiseFromNodeToRegion) {
 
 TEST(Catalogues, AreReadAsStrictlyAsScenarios) {
   const std::string head = "apiVersion: nines/v1\nkind: ";
-  EXPECT_EQ(refusal({{"a", head + "Fault\n"}}), "2:7: 'Fault' is no kind of catalogue; did you mean 'Faults'?\n");
-  EXPECT_EQ(refusal({{"a", "apiVersion: nines/v1\n"}}),
-            "1:1: '' is no kind of catalogue; the choices are Profile, Distances, Disks, Machines, Faults, Prices, Services, Chart, Client\n");
+  EXPECT_EQ(refusal({{"a", head + "Fault\n"}}), "2:7: 'Fault' is not a known kind of catalogue; did you mean 'Faults'?\n");
+  EXPECT_EQ(
+      refusal({{"a", "apiVersion: nines/v1\n"}}),
+      "1:1: '' is not a known kind of catalogue; the choices are Profile, Distances, Disks, Machines, Faults, Prices, Services, Chart, Client\n");
   EXPECT_EQ(refusal({{"a", "a: [\n"}}), "2:1: not valid YAML: a '[' without its ']'\n");
   EXPECT_EQ(
       refusal(
           {{"a", head + "Faults\nmetadata: {name: f}\nfaults:\n  x: {scope: node, effect: stop, rate: 1/year, duration: 1h}\n  y: {scope: node}\n"}}),
-      "5:3: 'x' names no source; write assumption if nobody measured it\n6:3: 'y' is not in the catalogue, so it needs effect, rate, duration\n");
+      "5:3: 'x' has no source. Write 'source: assumption' if nobody has measured it\n6:3: 'y' is not in the catalogue, so it needs effect, rate, "
+      "duration\n");
   EXPECT_EQ(refusal({{"a", head + "Disks\nmetadata: {name: d}\ndisks:\n  x: {fsync: {exponential: {mean: 1ms}}, source: me}\n"}}),
-            "5:14: an fsync law needs a max\n");
+            "5:14: the distribution of 'fsync' needs a 'max'\n");
   EXPECT_EQ(refusal({{"a", head + "Prices\nmetadata: {name: p}\ncurrency: dollar\nsources: {}\n"}}),
             "4:11: expected a three-letter currency code such as 'USD', not 'dollar'\n");
 }
@@ -241,7 +243,7 @@ TEST(Catalogues, ADistanceLiesBetweenTwoRegionsOnce) {
                            "sameRegion: " + trip + "otherRegion: " + trip + "regionPairs:\n";
   EXPECT_EQ(refusal({{"a", head + "  - {between: [a, b], p50: 1ms, p99: 2ms, source: me}\n  - {between: [b, a], p50: 1ms, p99: 2ms, source: me}\n  - "
                                   "{between: [c, c], p50: 1ms, p99: 2ms, source: me}\n"}}),
-            "10:15: this pair is there twice\n11:15: a distance lies between two different regions\n");
+            "10:15: this pair of regions is listed twice\n11:15: a distance must be between two different regions\n");
 }
 
 TEST(Catalogues, AProfileMayLeaveOutASourceButNoValue) {

@@ -146,22 +146,21 @@ TEST(PriceCatalogues, AreRefusedWithoutASource) {
             "7:71: no source is called 'lst'; did you mean 'list'?\n");
   EXPECT_EQ(
       lines(read_catalogs({{"p", "apiVersion: nines/v1\nkind: Prices\nmetadata: {name: mine}\ncurrency: USD\nsources: {list: {title: a list}}\n"}}).error()),
-      "5:17: 'date' is missing: Of which day the prices are.\n"
-      "5:17: 'confidence' is missing: A: generated from the provider's interface; B: a published tool's recorded output; C: at second hand, or "
-      "assumed.\n");
+      "5:17: 'date' is missing: The date of the prices.\n"
+      "5:17: 'confidence' is missing: How reliable the prices are.\n");
 }
 
 TEST(PriceCatalogues, AreRefusedWithTwoPricesForOneThing) {
   EXPECT_EQ(refusal("machines:\n"
                     "  - {type: m, family: general, vcpus: 4, perHour: {east: 0.1, west: 0.1}, source: list}\n"
                     "  - {type: m, family: general, vcpus: 4, perHour: {west: 0.2}, source: list}\n"),
-            "9:52: this price is there twice: machine m, on-demand, west\n");
+            "9:52: this price is listed twice: machine m, on-demand, west\n");
   EXPECT_EQ(refusal("machines: [{type: m, family: general, vcpus: 4, perHour: 0.1, perMonth: 70, source: list}]\n"),
-            "7:19: either perHour or perMonth\n");
+            "7:19: give exactly one of perHour and perMonth\n");
   EXPECT_EQ(refusal("disks: [{type: d, perGiBMonth: 0.1, tiers: [{size: 1Gi, perMonth: 1}], source: list}]\n"),
-            "7:16: either perGiBMonth or tiers\n");
+            "7:16: give exactly one of perGiBMonth and tiers\n");
   EXPECT_EQ(refusal("transfers:\n  - {scope: cross-zone, out: 0.01, source: list}\n  - {scope: cross-zone, out: 0.02, source: list}\n"),
-            "9:13: this price is there twice: cross-zone from  to \n");
+            "9:13: this price is listed twice: cross-zone from  to \n");
 }
 
 TEST(PriceCatalogues, AreRefusedWithPricesThatAreNone) {
