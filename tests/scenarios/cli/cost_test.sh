@@ -99,7 +99,7 @@ expect 3 "an unknown machine" "$NINES" cost golden.yaml -q --set topology.nodePo
 says err "the price catalogue 'aws' has no machine 'm6i.xlarg'; did you mean 'm6i.xlarge'?"
 sed 's/us-east-1/us-east-9/g' golden.yaml >region.yaml
 expect 3 "an unknown region" "$NINES" cost region.yaml -q
-says err "region.yaml:6:20: error: the prices 'aws' know no region 'us-east-9'; did you mean 'us-east-1'?"
+says err "region.yaml:6:20: error: the price catalogue 'aws' has no region 'us-east-9'; did you mean 'us-east-1'?"
 sed 's/us-east-1/mx-central-1/g' golden.yaml >elsewhere.yaml
 expect 0 "a region without prices of its own" "$NINES" cost elsewhere.yaml -q --full
 says out "golden: about 1,213 USD a month"

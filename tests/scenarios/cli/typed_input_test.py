@@ -211,7 +211,7 @@ class Sweeps(InFolder):
 
     def test_a_region_that_the_cloud_lacks_is_questioned(self) -> None:
         done = self.nines("sweep", "etcd-three-zones", "--vary", "region=frankfurt,atlantis")
-        self.assertEqual(re.findall(r"know no region '(\w+)'", done.stdout), ["atlantis"])
+        self.assertEqual(re.findall(r"' has no region '(\w+)'", done.stdout), ["atlantis"])
         self.assertIn("did you mean 'eu-central-1'?", self.nines("validate", self.file(FIVE.replace("us-east-1", "frankfurt"))).stderr)
 
     def test_junit_has_each_design_and_skips_those_that_may_miss(self) -> None:

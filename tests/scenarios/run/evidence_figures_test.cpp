@@ -122,9 +122,9 @@ TEST(Lockouts, ALeaderThatRefusesCallsIsNotReplaced) {
 TEST(Lockouts, HitOnlyBrokersRegionsClustersAndTheBackbone) {
   for (const char* rest : {"faults: {x: {scope: node, effect: cut-clients, rate: 1/year, duration: 1h}}",
                            "script: [{at: 1h, fault: cut-clients, on: eu-west-1/a, for: 1h}]"})
-    EXPECT_THAT(read_design(1, "", rest).error().front().what, testing::HasSubstr("a region, a cluster or the backbone"));
+    EXPECT_THAT(read_design(1, "", rest).error().front().what, testing::HasSubstr("broker, region, cluster or backbone"));
   EXPECT_THAT(read_design(3, "", "faults: {x: {scope: backbone, effect: stop, rate: 1/year, duration: 1h}}").error().front().what,
-              testing::HasSubstr("the backbone has the effects"));
+              testing::HasSubstr("the backbone supports only the effects"));
 }
 
 TEST(Backbone, ItsCutCostsTheQuorumUnlessOneRegionHasAMajority) {

@@ -68,14 +68,14 @@ TEST(MembersInAScenario, KeysWithoutEffectAreWarnedOf) {
 }
 
 TEST(AnEntryOfAScript, IsEitherAFaultOrAStep) {
-  EXPECT_THAT(errors_of(etcd, script("on: broker-0")), HasSubstr("'fault' is missing; or write 'do'"));
-  EXPECT_THAT(errors_of(etcd, script("do: remove, fault: stop, on: broker-0")), HasSubstr("'fault' belongs to a fault"));
-  EXPECT_THAT(errors_of(etcd, script("do: remove, on: broker-0, for: 1h")), HasSubstr("'for' belongs to a fault"));
+  EXPECT_THAT(errors_of(etcd, script("on: broker-0")), HasSubstr("'fault' is missing. For a membership change, write 'do'"));
+  EXPECT_THAT(errors_of(etcd, script("do: remove, fault: stop, on: broker-0")), HasSubstr("'fault' describes a fault"));
+  EXPECT_THAT(errors_of(etcd, script("do: remove, on: broker-0, for: 1h")), HasSubstr("'for' describes a fault"));
   EXPECT_THAT(errors_of(etcd, script("do: remove")), HasSubstr("'on' is missing"));
   EXPECT_THAT(errors_of(etcd, script("fault: stop")), HasSubstr("'on' is missing"));
   EXPECT_THAT(errors_of(zeebe, script("do: scale")), HasSubstr("'brokers' is missing"));
-  EXPECT_THAT(errors_of(etcd, script("do: add, on: broker-3, brokers: 4")), HasSubstr("'brokers' belongs to 'do: scale'"));
-  EXPECT_THAT(errors_of(etcd, script("fault: stop, on: broker-3, movePartitions: false")), HasSubstr("'movePartitions' belongs to 'do: scale'"));
+  EXPECT_THAT(errors_of(etcd, script("do: add, on: broker-3, brokers: 4")), HasSubstr("'brokers' applies only to 'do: scale'"));
+  EXPECT_THAT(errors_of(etcd, script("fault: stop, on: broker-3, movePartitions: false")), HasSubstr("'movePartitions' applies only to 'do: scale'"));
   EXPECT_THAT(errors_of(etcd, script("do: promot")), testing::AllOf(HasSubstr("promote"), Not(HasSubstr("is missing"))));
 }
 

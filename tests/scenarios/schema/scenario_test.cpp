@@ -404,7 +404,7 @@ TEST(Scenario, PrioritiesCanBeTurnedOffAlone) {
   const Scenario alone = with_profile("zeebe-8.9", "priorityElection: false");
   EXPECT_FALSE(alone.clusters[0].profile.priority_election);
   ASSERT_EQ(alone.warnings.size(), 1u);
-  EXPECT_EQ(alone.warnings[0].what.substr(0, 56), "a fixed wait without priorities: all time out at once; Z");
+  EXPECT_EQ(alone.warnings[0].what.substr(0, 56), "with a fixed timeout and no priorities, all members time");
   EXPECT_TRUE(with_profile("zeebe-8.9", "priorityElection: false, timeoutLaw: uniform, electionTimeoutMax: 5s").warnings.empty());
 }
 

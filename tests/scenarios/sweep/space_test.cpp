@@ -173,7 +173,7 @@ TEST(Space, RefusesAWrongValueAtItsPlace) {
 
 // The four values from 10000001 to 10000002 would round to only two different ones.
 TEST(Space, RefusesARangeWhoseValuesRoundToTheSame) {
-  const std::string closer = "so many values would round to the same; fewer, or a step, would do\n";
+  const std::string closer = "some of these values would round to the same number. Use fewer values, or give a step\n";
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 10000001/s, to: 10000002/s, values: 4}}}"), "13:81: " + closer);
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 10000002/s, to: 10000001/s, values: 4}}}"), "13:81: " + closer);
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 10000001/s, to: 10000002/s, values: 4, spacing: geometric}}}"), "13:81: " + closer);
@@ -182,7 +182,7 @@ TEST(Space, RefusesARangeWhoseValuesRoundToTheSame) {
 
 // The values of a range are computed with 128 bits, which hold 38 digits. A range that needs more is refused.
 TEST(Space, RefusesARangeOfMoreDigitsThanItCanCountWith) {
-  const std::string digits = "from and to together have more than 20 digits, from the largest to the smallest\n";
+  const std::string digits = "'from' and 'to' together span more than 20 digits. Use values that are closer together, or that have fewer decimals\n";
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 0.00000000000001/s, to: 999999999999999/s, values: 10000}}}"), "13:69: " + digits);
   EXPECT_EQ(valid("{axes: {cluster.load.appends: {from: 0.00001/s, to: 100000/s, values: 3}}}").dimensions()[0].labels[1], "50000.000005/s");
 }

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {arrival: {weibull: {shape: 1}, gamma: {shape: 1}}}}
-# expect: 15:33: expected one law, weibull or gamma, by its shape
+# expect: 15:33: expected one distribution with its shape, either weibull or gamma

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {arrival: sometimes}}
-# expect: 15:33: 'sometimes' is no arrival law; expected exponential, regular or {weibull: {shape: 0.7}}
+# expect: 15:33: 'sometimes' is not a known arrival distribution. Expected exponential, regular or {weibull: {shape: 0.7}}

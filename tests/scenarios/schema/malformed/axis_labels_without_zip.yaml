@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.brokers: {from: 3, to: 5, step: 2, labels: [small, large]}}}
-# expect: 15:67: labels belong to zip
+# expect: 15:67: 'labels' applies only to 'zip'

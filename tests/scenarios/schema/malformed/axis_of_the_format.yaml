@@ -15,4 +15,4 @@ cluster:
 sweep: {axes: {kind: [Scenario], sweep.repeats: [1, 2], repeat: {zip: {cluster.brokers: [3]}}}}
 # expect: 15:16: 'kind' cannot vary
 # expect: 15:34: 'sweep' cannot vary
-# expect: 15:57: 'repeat' is the name of the dimension that 'repeats' makes
+# expect: 15:57: an axis cannot be called 'repeat', because 'repeats' uses that name

@@ -13,5 +13,5 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.partitions: {from: 9, to: 1, step: 2}, cluster.brokers: {from: 3, to: 3, values: 2}}}
-# expect: 15:59: a step that does not lead from 'from' to 'to'
-# expect: 15:94: from and to are the same
+# expect: 15:59: this step does not lead from 'from' to 'to'
+# expect: 15:94: 'from' and 'to' are the same

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.load.appends: {from: 0/s, to: 9/s, values: 3, spacing: geometric}}}
-# expect: 15:79: equal ratios need ends above zero
+# expect: 15:79: geometric spacing requires 'from' and 'to' to be above zero

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.partitions: {from: 1, to: 9, step: 2, spacing: linear}}}
-# expect: 15:71: spacing belongs to values; a step is what it is
+# expect: 15:71: 'spacing' applies only to 'values', and cannot be combined with 'step'

@@ -14,4 +14,4 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.brokers: [3], size: {zip: {cluster.brokers: [5]}}, cluster: [{}]}}
 # expect: 15:51: 'cluster.brokers' varies twice
-# expect: 15:75: 'cluster.brokers' lies within and would be lost; put this axis before it
+# expect: 15:75: 'cluster.brokers' is inside this path and would be overwritten. Put this axis before it

@@ -14,4 +14,4 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {cluster.partitions: [1, null, 3], cluster.brokers: [3, 3]}}
 # expect: 15:40: this element has no value
-# expect: 15:71: 3 is given twice; each value of an axis makes points of its own
+# expect: 15:71: 3 is given twice. The values of an axis must be different

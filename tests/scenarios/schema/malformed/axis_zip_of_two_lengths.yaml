@@ -13,6 +13,6 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {size: {zip: {cluster.brokers: [3, 5], cluster.partitions: [1, 2, 3]}, labels: [small, small, large]}}}
-# expect: 15:54: what moves together has as many values: 3 here, 2 of 'cluster.brokers'
-# expect: 15:94: 3 labels for 2 values
+# expect: 15:54: all paths of a zip need the same number of values, but there are 3 here and 2 for 'cluster.brokers'
+# expect: 15:94: 3 labels are given for 2 values
 # expect: 15:102: the label 'small' is given twice

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 sweep: {axes: {size: {zip: {cluster.brokers: {zip: {cluster.brokers: [1]}}}}}}
-# expect: 15:52: a zip within a zip; list all paths in one
+# expect: 15:52: 'zip' cannot be nested. List all paths in one 'zip'

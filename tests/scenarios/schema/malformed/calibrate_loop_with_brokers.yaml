@@ -15,4 +15,4 @@ cluster:
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1000, throughput: 44341/s}]}
       brokers: 3
-# expect: 17:16: brokers belongs to cpu; with closedLoop it is replicas
+# expect: 17:16: 'brokers' applies only to cpu. With closedLoop, use 'replicas'

@@ -15,4 +15,4 @@ cluster:
     calibrate:
       closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1000, throughput: 44341/s}]}
       exporting: true
-# expect: 17:18: exporting belongs to cpu
+# expect: 17:18: 'exporting' applies only to cpu

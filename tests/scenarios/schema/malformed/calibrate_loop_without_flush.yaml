@@ -14,4 +14,4 @@ cluster:
     appends: 100/s
     calibrate:
       closedLoop: {rtt: 0.3ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1000, throughput: 44341/s}]}
-# expect: 16:19: 'flush' is missing: Mean of an fsync of the measured disks; 0 where nothing waits for one.
+# expect: 16:19: 'flush' is missing: The mean fsync time of the measured disks.

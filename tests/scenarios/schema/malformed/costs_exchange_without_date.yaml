@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {currency: EUR, exchange: {USD: {rate: 0.92, source: a bank}}}
-# expect: 15:40: 'date' is missing: The day it held.
+# expect: 15:40: 'date' is missing: The date of the exchange rate.

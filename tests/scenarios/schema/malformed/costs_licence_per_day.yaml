@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {licence: 5 USD/day}
-# expect: 15:18: expected money by the month or the year such as '12000 USD/year', not '5 USD/day'
+# expect: 15:18: expected an amount per month or per year, such as '12000 USD/year', not '5 USD/day'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {staff: {salary: 100000 USD}}
-# expect: 15:25: expected money by the month or the year such as '12000 USD/year', not '100000 USD'
+# expect: 15:25: expected an amount per month or per year, such as '12000 USD/year', not '100000 USD'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {secondaryStorage: {nodes: 3}}
-# expect: 15:27: 'disk' is missing: Of each node.
+# expect: 15:27: 'disk' is missing: The disk of each node.

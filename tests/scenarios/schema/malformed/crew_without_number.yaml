@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {node-loss: {repair: {crew: hardware}}}
-# expect: 15:37: a crew needs a number of crews, '{crew: hardware, crews: 1}'
+# expect: 15:37: 'crew' also requires 'crews', as in '{crew: hardware, crews: 1}'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {durationRange: wide}}
-# expect: 15:39: expected factors on the mean, '{low: 0.5, high: 2}'
+# expect: 15:39: expected multiples of the mean, such as '{low: 0.5, high: 2}'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {replication: pull, reads: heartbeat}
-# expect: 15:36: a follower that fetches confirms no heartbeat: 'replication: pull' needs 'reads: log'
+# expect: 15:36: 'replication: pull' needs 'reads: log', because followers that fetch do not acknowledge heartbeats

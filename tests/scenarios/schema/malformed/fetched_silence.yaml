@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {replication: pull, reads: log, quiesceAfter: 5s, leaderGoneAfter: 5s}
-# expect: 15:55: a follower that fetches is never silent: 'replication: pull' needs 'quiesceAfter: 0'
+# expect: 15:55: 'replication: pull' needs 'quiesceAfter: 0', because followers never stop fetching

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {escalates: {to: node}}}
-# expect: 15:10: a fault of a zone cannot grow to a node; broker, node, rack, zone, region enclose each other, a cluster its brokers, and a pool-in-zone its nodes
+# expect: 15:10: a fault of a zone cannot escalate to a node. Faults escalate in the order broker, node, rack, zone, region. A broker can also escalate to its cluster, and a node to its pool-in-zone

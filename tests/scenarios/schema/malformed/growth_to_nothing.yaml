@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {broker-crash: {escalates: {probability: 5%}}}
-# expect: 15:10: a fault that grows needs to what and how often, '{to: region, probability: 5%}'
+# expect: 15:10: 'escalates' needs a scope and a probability, such as '{to: region, probability: 5%}'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {node-patching: {escalates: {to: zone, probability: 5%}}}
-# expect: 15:10: the effect planned-stop cannot grow; write 'escalates: off'
+# expect: 15:10: the effect planned-stop cannot escalate. Write 'escalates: off'

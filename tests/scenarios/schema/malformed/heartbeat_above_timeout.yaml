@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {heartbeat: 3s}
-# expect: 15:21: the heartbeat must be shorter than the election timeout, or no leader lives
+# expect: 15:21: the heartbeat must be shorter than the election timeout, or followers would keep replacing their leader

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 incidents: {x: {load: {steps: [{from: 2s, rate: 1/s}, {from: 2s, rate: 4/s}]}, script: [{at: 1s, fault: stop, on: broker-0, for: 1s}]}}
-# expect: 15:62: steps go forwards in time: this one is not after the one before
+# expect: 15:62: this step must begin later than the previous one

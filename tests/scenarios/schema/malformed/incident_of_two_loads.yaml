@@ -16,4 +16,4 @@ incidents:
   two: {load: {rate: 1/s, closed: 3}, script: [{at: 1s, fault: stop, on: broker-0, for: 1s}]}
   pause: {load: {rate: 1/s, think: 3s}, script: [{at: 1s, fault: stop, on: broker-0, for: 1s}]}
 # expect: 16:15: expected one of {rate: 100/s}, {steps: [{from: 0s, rate: 100/s}, ...]}, {trace: arrivals.csv} or {closed: 200, think: 0s}
-# expect: 17:36: think belongs to closed
+# expect: 17:36: 'think' applies only together with 'closed'

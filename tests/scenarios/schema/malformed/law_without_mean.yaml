@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {duration: {pareto: {least: 1h, tail: 0.9}}}}
-# expect: 15:34: this law has no mean, so the share of time it takes has none; a pareto law needs a tail above 1
+# expect: 15:34: this distribution has no finite mean, so the downtime cannot be computed. A pareto distribution needs a tail above 1

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {reads: lease, voteLease: ignore, lease: 2.499s}
-# expect: 15:50: a lease ends before any voter may forget the leader: after 2.4975s here, the election timeout less what clocks drift
+# expect: 15:50: the lease must end before any voter can forget the leader. Here the limit is 2.4975s, which is the election timeout minus the clock drift

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {reads: lease, lease: 1s}
-# expect: 15:17: 'reads: lease' needs 'voteLease: ignore', or voters do not keep to it
+# expect: 15:17: 'reads: lease' needs 'voteLease: ignore', or voters would not respect the lease

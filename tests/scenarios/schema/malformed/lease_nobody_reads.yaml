@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {lease: 500ms}
-# expect: 15:17: a lease needs 'reads: lease'; nothing else reads it
+# expect: 15:17: 'lease' applies only with 'reads: lease'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {reads: lease, lease: 950ms}
-# expect: 15:31: a lease ends before any voter may forget the leader: after 0.9s here, the election timeout less a tick
+# expect: 15:31: the lease must end before any voter can forget the leader. Here the limit is 0.9s, which is the election timeout minus a tick

@@ -14,4 +14,4 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
   flowControl: {requests: {aimd: {initial: 5000}}, writes: {limit: 1/s, throttling: {minimum: 10/s}}}
 # expect: 15:34: expected least <= initial <= most
-# expect: 15:60: the minimum of the throttling lies above the limit
+# expect: 15:60: 'throttling.minimum' must not be above 'limit'

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {processInstances: 1/s, recordsPerInstance: 3, appendsPerInstance: 4}
-# expect: 14:76: more appends than records; each append holds at least one
+# expect: 14:76: there cannot be more appends than records, because each append holds at least one record

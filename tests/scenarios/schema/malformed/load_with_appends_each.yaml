@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, appendsPerInstance: 3}
-# expect: 14:45: appendsPerInstance belongs to processInstances
+# expect: 14:45: appendsPerInstance applies only to processInstances

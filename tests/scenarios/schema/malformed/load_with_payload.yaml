@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, payload: 1KiB}
-# expect: 14:34: payload belongs to processInstances; with appends it is size
+# expect: 14:34: 'payload' applies only to processInstances. With appends, use 'size'

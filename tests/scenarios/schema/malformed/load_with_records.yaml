@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, recordsPerInstance: 3}
-# expect: 14:45: recordsPerInstance belongs to processInstances
+# expect: 14:45: recordsPerInstance applies only to processInstances

@@ -12,4 +12,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {processInstances: 10/s, size: 1KiB}
-# expect: 14:40: size belongs to appends; with processInstances it is payload
+# expect: 14:40: 'size' applies only to appends. With processInstances, use 'payload'

@@ -13,5 +13,5 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {loss: 10%, extraDelay: 1s}}
-# expect: 15:30: loss belongs to the effects lossy and slow-cpu
-# expect: 15:47: extraDelay belongs to the effects slow and slow-disk
+# expect: 15:30: loss applies only to the effects lossy and slow-cpu
+# expect: 15:47: extraDelay applies only to the effects slow and slow-disk

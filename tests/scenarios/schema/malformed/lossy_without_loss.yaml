@@ -14,4 +14,4 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-partition: {effect: lossy}, gray-network: {loss: 100%}}
 # expect: 15:35: the effect lossy needs a loss such as '15%'
-# expect: 15:43: a loss of everything is the effect cut
+# expect: 15:43: the loss must be below 100 %. To drop all packets, use the effect cut

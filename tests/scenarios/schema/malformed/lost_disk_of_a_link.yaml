@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {lost-disk: {scope: zone-pair, effect: replace, rate: 1/year, duration: 1h}}
-# expect: 15:48: a pair can be cut, slow or lossy; nothing else happens to the link between two places
+# expect: 15:48: a link between two places can only be cut, slow or lossy

@@ -11,4 +11,4 @@ cluster:
   brokers: 3
   partitions: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 10:3: 'replication' is missing: Replicas of each partition that vote.
+# expect: 10:3: 'replication' is missing: The replication factor, which is the number of voting replicas of each partition.

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-partition: {effect: stop}}
-# expect: 15:35: a pair can be cut, slow or lossy; nothing else happens to the link between two places
+# expect: 15:35: a link between two places can only be cut, slow or lossy

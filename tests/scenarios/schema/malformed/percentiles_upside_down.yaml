@@ -15,5 +15,5 @@ cluster:
   load: {appends: 10/s, size: 1KiB}
 # expect: 7:74: p99 is below p50
 # expect: 7:84: max is below p99
-# expect: 7:97: more than half of the packets lost is no link; use a fault with the effect cut
+# expect: 7:97: the loss must be at most 50 %. For a broken link, use a fault with the effect cut
 # expect: 7:113: expected a bandwidth such as '10Gbit/s' or '125MB/s', not 'fast'

@@ -15,4 +15,4 @@ cluster:
   raft: {timeoutLaw: uniform, electionTimeoutMax: 1s, voteTimeoutMax: 1s, appendBatch: 0}
 # expect: 15:51: electionTimeoutMax is below electionTimeout
 # expect: 15:71: voteTimeoutMax is below voteTimeoutMin
-# expect: 15:88: an append carries at least one byte
+# expect: 15:88: appendBatch must be at least one byte

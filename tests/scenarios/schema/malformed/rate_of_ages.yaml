@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {rate: 1e-6/year}}
-# expect: 15:30: less than once in 100,000 years: write 'zone-outage: off' instead
+# expect: 15:30: the rate is less than once in 100,000 years. To turn the fault off, write 'zone-outage: off' instead

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {rate: 5/s}}
-# expect: 15:30: more than one fault a second is no availability model
+# expect: 15:30: the rate must be at most one fault per second

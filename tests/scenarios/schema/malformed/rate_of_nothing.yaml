@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {zone-outage: {rate: 0/year}}
-# expect: 15:30: a rate of nothing: write 'zone-outage: off' instead
+# expect: 15:30: the rate must be above 0. To turn the fault off, write 'zone-outage: off' instead

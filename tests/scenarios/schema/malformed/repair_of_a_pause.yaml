@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {vm-pause: {repair: people}}
-# expect: 15:10: nobody repairs the effect pause; write 'repair: itself'
+# expect: 15:10: operators cannot repair the effect pause. Write 'repair: itself'

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {quiesceAfter: 3s}
-# expect: 15:24: a silent group does not miss its leader: quiesceAfter needs leaderGoneAfter
+# expect: 15:24: quiesceAfter needs leaderGoneAfter, because a group without heartbeats cannot detect a dead leader

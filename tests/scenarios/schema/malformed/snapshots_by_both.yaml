@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {snapshotEntries: 1000}
-# expect: 15:27: snapshots are taken by time or by entries: one of snapshotPeriod and snapshotEntries is 0
+# expect: 15:27: snapshots are triggered either by time or by entries. Set snapshotPeriod or snapshotEntries to 0

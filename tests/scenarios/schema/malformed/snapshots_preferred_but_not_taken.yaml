@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {snapshotPeriod: 0}
-# expect: 15:26: snapshotPrefer needs snapshots: give snapshotPeriod or snapshotEntries, or set it to 0
+# expect: 15:26: snapshotPrefer needs snapshots. Give snapshotPeriod or snapshotEntries, or set it to 0

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {snapshotPeriod: 10ms}
-# expect: 15:26: a snapshot is taken once a second at most; 0 for none by time
+# expect: 15:26: snapshotPeriod must be at least 1s, or 0 to turn periodic snapshots off

@@ -13,5 +13,5 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {node-replacement: {repair: {crews: 1, spares: 2, delivery: 10days}}, node-loss: {repair: {spares: 2, delivery: 10days}}}
-# expect: 8:113: faults that wait for spares are not simulated waiting for crews as well; leave one of them out
-# expect: 15:56: faults that wait for spares are not simulated waiting for crews as well; leave one of them out
+# expect: 8:113: a fault cannot wait for both spares and crews. Remove one of them
+# expect: 15:56: a fault cannot wait for both spares and crews. Remove one of them

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {node-replacement: {repair: {spares: 2}}}
-# expect: 15:46: spares are of use where a part is away for long: '{spares: 1, delivery: 10days}'
+# expect: 15:46: 'spares' requires a delivery time, such as '{spares: 1, delivery: 10days}'

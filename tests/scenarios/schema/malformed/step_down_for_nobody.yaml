@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {rebalance: step-down}
-# expect: 15:21: 'rebalance: step-down' needs priorityElection, or the next leader is anybody
+# expect: 15:21: 'rebalance: step-down' needs priorityElection, or any member could become the next leader

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {timeoutLaw: ticks}
-# expect: 10:12: the law 'ticks' needs a tick
+# expect: 10:12: 'timeoutLaw: ticks' requires a 'tick' above 0

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
   raft: {electionTimeout: 1050ms}
-# expect: 15:27: the law 'ticks' needs an election timeout of whole ticks
+# expect: 15:27: 'timeoutLaw: ticks' requires an election timeout that is a whole number of ticks

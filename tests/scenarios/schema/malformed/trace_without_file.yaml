@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 faults: {trace: {elements: first}}
-# expect: 15:17: 'file' is missing: A table in CSV, a list of incidents in JSON, or a range query of Prometheus.
+# expect: 15:17: 'file' is missing: A CSV table, a JSON list of incidents, or the result of a Prometheus range query.
