@@ -80,7 +80,7 @@ class Cutter {
     add_events(std::move(captions));
     add_spans();
     thin_messages();
-    film_.counts_in_sync = world_.clusters[played_.incident.cluster].in_sync.has_value();
+    film_.has_write_minimum = !world_.clusters[played_.incident.cluster].writes.is_majority();
     film_.quorums = film_quorums(played_, first_broker_);
     add_state_captions(played_, cluster_, film_);
     film_.faults = played_.faults;

@@ -109,7 +109,7 @@ struct Film {
   std::string broker_noun = "broker", partition_noun = "partition";  // The page puts them into all texts.
   bool has_own_sites = false;                                        // The page then also says "site" and "hall".
   std::vector<Quorum> quorums{};
-  bool counts_in_sync = false;          // Quorum::up of a partition counts its working in-sync replicas.
+  bool has_write_minimum = false;       // Writes need a fixed number of in-sync replicas, not a majority. Quorum::up then counts those.
   std::vector<IncidentFault> faults{};  // They may begin before the film and end after it.
   std::vector<PlaceFault> place_faults{};
   IncidentResult result{};

@@ -102,7 +102,7 @@ void write_states(const Film& film, Writer& out) {
   out.column("until", film.place_faults, [](const Film::PlaceFault& f) { return micros(f.until); });
   out.column("place", film.place_faults, [](const Film::PlaceFault& f) { return f.place; });
   out.close();
-  out.text("counted", film.counts_in_sync ? "in sync" : "up");
+  out.text("counted", film.has_write_minimum ? "in sync" : "up");
   out.open("quorums");
   out.column("at", film.quorums, [](const Film::Quorum& q) { return micros(q.at); });
   out.column("partition", film.quorums, [](const Film::Quorum& q) { return q.partition; });

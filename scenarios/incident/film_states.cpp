@@ -113,7 +113,7 @@ class StateTeller {
   std::string headline(const std::set<std::size_t>& down, Instant at) const {
     const std::size_t all = played_.deployment.partitions.size();
     if (down.empty()) return all == 1 ? "The cluster accepts writes." : "All partitions accept writes.";
-    const bool lacks_quorum = !film_.counts_in_sync && down == partitions_during(played_.record.quorum_losses, at, played_);
+    const bool lacks_quorum = !film_.has_write_minimum && down == partitions_during(played_.record.quorum_losses, at, played_);
     const char* missing = lacks_quorum ? "a quorum" : "writes";
     if (down.size() == all && all > 1) return fmt::format("No partition {} {}.", lacks_quorum ? "has" : "accepts", missing);
     if (down.size() > 1) return fmt::format("{} of {} partitions {}.", down.size(), all, lacks_quorum ? "have no quorum" : "accept no writes");
@@ -147,7 +147,7 @@ class StateTeller {
     if (group.partition == 0 || played_.deployment.partitions.size() == 1) subject = "The cluster";
     const char* noun = group.partition == 0 ? "controller" : "replica";
     return fmt::format("{} has {} of {} {}{} {} and needs {}", subject, group.up, group.of, noun, group.of == 1 ? "" : "s",
-                       film_.counts_in_sync && group.partition != 0 ? "in sync" : "up", group.needed);
+                       film_.has_write_minimum && group.partition != 0 ? "in sync" : "up", group.needed);
   }
 
   std::string margin() const {
@@ -167,7 +167,7 @@ class StateTeller {
     const world::Phase phase = std::ranges::find_if(played_.record.outages, is_it)->phase;
     if (phase == world::Phase::full_disk) return "A disk is full.";
     if (phase == world::Phase::access) return "Clients cannot reach the leader.";
-    if (film_.counts_in_sync) return "Writes wait until the leader and all other in-sync replicas respond.";
+    if (film_.has_write_minimum) return "Writes wait until the leader and all other in-sync replicas respond.";
     return phase == world::Phase::pause ? "The leader is unresponsive." : "Enough replicas are up, but no leader is ready yet.";
   }
 
@@ -204,7 +204,7 @@ std::vector<Film::Quorum> film_quorums(const Played& played, std::size_t first_b
     const std::set<std::size_t> lost = partitions_during(played.record.quorum_losses, at, played);
     for (std::size_t p = 0; p < voters.size(); ++p) {
       // The voters of a partition with in-sync replicas are its in-sync set.
-      const auto all = static_cast<int>(cluster.in_sync ? cluster.partitions[p].size() : voters[p].size());
+      const auto all = static_cast<int>(cluster.writes.is_majority() ? voters[p].size() : cluster.partitions[p].size());
       const int needed = cluster.writes_to(cluster.partitions[p].front()).needed(all);
       add({at, static_cast<int>(p) + 1, brokers.connected(voters[p]), all, needed, lost.contains(p)});
     }

@@ -216,7 +216,7 @@ std::vector<IncidentPhase> phases_of(const Played& played) {
 // that users can try each one. The active controller of in-sync replicas is always drawn.
 world::Options seeded_world(const Scenario& scenario, const Incident& incident, std::uint64_t seed) {
   world::Options world = world_of(scenario, incident);
-  world.starts_with_preferred_leader = seed == Simulation{}.seed && !world.clusters[incident.cluster].in_sync;
+  world.starts_with_preferred_leader = seed == Simulation{}.seed && world.clusters[incident.cluster].controllers().empty();
   return world;
 }
 

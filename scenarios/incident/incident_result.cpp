@@ -76,7 +76,8 @@ class ResultReader {
     const auto keeps_leader = [&](const world::Outage& one) {
       return longest && one.end == longest->to && one.phase != world::Phase::election && one.phase != world::Phase::quorum;
     };
-    const bool is_of_writes = played_.world.clusters[played_.incident.cluster].in_sync || std::ranges::any_of(outages_, keeps_leader);
+    const bool elects_itself = played_.world.clusters[played_.incident.cluster].controllers().empty();
+    const bool is_of_writes = !elects_itself || std::ranges::any_of(outages_, keeps_leader);
     const char* label = is_of_writes ? "without writes" : "without a leader";
     if (!longest) return {0.0, "0 s", label, ""};
     std::vector<std::string> notes;

@@ -68,6 +68,7 @@ const std::vector<std::string> with_inner_paths = {
     "tests/real/kustomize_parity_test.py",
     "tests/real/properties",
     "tests/released",
+    "tests/scenarios/cli/gate_outline_test.py",
     "tests/scenarios/cli/product_rules_test.py",
     "tests/scenarios/compare/store_steps_test.cpp",
     "tests/scenarios/import/facts_test.py",

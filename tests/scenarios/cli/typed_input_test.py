@@ -275,7 +275,7 @@ class Options(InFolder):
 
     def test_an_unknown_name_gets_the_nearest_three(self) -> None:
         for word, first in (("kraft", "kraft-three-zones"), ("etcd", "etcd-five-nodes")):
-            self.assertRegex(self.nines("run", word, code=8).stderr, rf"the closest of the \d+ choices are {first}, [\w-]+ and [\w-]+\. 'nines list'")
+            self.assertRegex(self.nines("run", word, code=8).stderr, rf"the closest of the \d+ choices are {first}, [\w-]+ and [\w-]+\. 'nines list --full'")
 
 
 if __name__ == "__main__":

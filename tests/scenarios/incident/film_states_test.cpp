@@ -73,7 +73,7 @@ TEST(FilmQuorum, LeavesOutMembersThatAreCutOffOrPaused) {
 
 TEST(FilmQuorum, CountsInSyncReplicasAndControllersForKafka) {
   const Filmed kafka("kafka-three-zones", {"stop", "us-east-1/a"}, {}, 180s);
-  EXPECT_TRUE(kafka.film.counts_in_sync);
+  EXPECT_TRUE(kafka.film.has_write_minimum);
   EXPECT_EQ(kafka.meter(1, 100s), "2 of 3, 2 needed");
   EXPECT_EQ(kafka.meter(0, 100s), "2 of 3, 2 needed");
   EXPECT_THAT(kafka.caption(110s), HasSubstr("has 2 of 3 replicas in sync and needs 2"));
