@@ -98,5 +98,17 @@ TEST(Scorecard, AResultWithoutAFigureKeepsItsRowAndGetsNoTick) {
   EXPECT_EQ(std::ranges::count(card, not_recorded, &Score::text), std::ssize(card) - 2);
 }
 
+TEST(Scorecard, ARebuildInAResultOfAnEarlierReleaseIsStillARebuild) {
+  const auto zone_row = [](const char* cause) {
+    Metrics metrics = Design{}.metrics();
+    std::ranges::find(metrics, loss_metric(LossKind::zone, "seconds"), &Metric::name)->detail = cause;
+    std::string words;
+    for (const Score& score : scorecard_of({&metrics})) words += score.words;
+    return words;
+  };
+  EXPECT_EQ(zone_row("new start"), zone_row("rebuild"));
+  EXPECT_NE(zone_row("election"), zone_row("rebuild"));
+}
+
 }  // namespace scorecard_test
 }  // namespace nines::analysis

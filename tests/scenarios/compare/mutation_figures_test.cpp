@@ -143,7 +143,7 @@ std::string fate_of(const Source& base, const Texts& files) {
   const bool has_step = std::ranges::any_of(gated.gates, [](const analysis::Gate& one) { return !one.row.note.empty() || one.row.head == "changed"; });
   EXPECT_TRUE(count["judged"] == 0 || !gated.changed.empty() || is_other_release || has_step);
   if (analysis::worst(gated.gates) == analysis::Verdict::failed) {
-    const Gated alone = gate_of_settings(as_outline(base), as_outline(*head), {.tolerances = {}, .policy = Policy::safety});
+    const Gated alone = gate_of_settings(as_outline(base), as_outline(*head), {.tolerances = {}, .policy = Policy::safety, .enforces = true});
     EXPECT_NE(analysis::worst(alone.gates), analysis::Verdict::passed) << "what fails with a model stops the gate without one";
   }
   return rows.empty() ? "vanished" : rows.front().front().text;

@@ -36,6 +36,12 @@
 - base: priced
   figures: formulas
   with:
+    costs.services.nat-gateway: 1
+  changes:
+    costs.servicePrices.nat-gateway.price: 80 USD/month
+- base: priced
+  figures: formulas
+  with:
     operations.backup.every: 1h
     costs:
       currency: EUR
