@@ -10,7 +10,7 @@ if [ "$mpi" != "$plain" ]; then
   status=0
   ranks 2 sh -c "$first_is_late" "$plain" sweep simulated.yaml -o twice.h5 -q >out.txt 2>err.txt || status=$?
   [ $status = 2 ] || fail "without MPI, two ranks end with $status: $(cat err.txt)"
-  [ "$(grep -c 'built without MPI' err.txt)" = 1 ] || fail "not one rank says that it is without MPI: $(cat err.txt)"
+  [ "$(grep -c 'has no MPI support' err.txt)" = 1 ] || fail "not one rank says that it is without MPI: $(cat err.txt)"
   [ ! -e twice.h5 ] && [ ! -e twice.h5.journal ] || fail "without MPI, ranks leave something behind"
 fi
 if [ ! -x "$mpi" ]; then
@@ -23,7 +23,7 @@ sed 's/cluster.replication: \[1, 3\]/cluster.replication: [1, 9]/' solved.yaml >
 status=0
 ranks 3 "$mpi" sweep invalid.yaml -o wrong.h5 -q >out.txt 2>err.txt || status=$?
 [ $status = 3 ] || fail "a point that is no scenario ends with $status: $(cat err.txt)"
-[ "$(grep -c 'a replication of 9 needs as many brokers' err.txt)" = 1 ] || fail "not one rank says what is wrong with a point: $(cat err.txt)"
+[ "$(grep -c 'a replication factor of 9 needs at least as many brokers' err.txt)" = 1 ] || fail "not one rank says what is wrong with a point: $(cat err.txt)"
 
 # A batch with a bad file. The other ranks get its texts from the first.
 mkdir batch

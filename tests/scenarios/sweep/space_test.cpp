@@ -85,7 +85,7 @@ TEST(Space, NamesTheValuesThatCannotMeet) {
   const Space space = valid("{axes: {cluster.brokers: [3, 5], cluster.replication: [3, 5]}}");
   const auto scenario = space.scenario(1);
   ASSERT_FALSE(scenario.has_value());
-  EXPECT_EQ(lines(scenario.error()), "13:66: a replication of 5 needs as many brokers; there are 3 (at cluster.brokers=3, cluster.replication=5)\n");
+  EXPECT_EQ(lines(scenario.error()), "13:66: a replication factor of 5 needs at least as many brokers, but the cluster has 3 (at cluster.brokers=3, cluster.replication=5)\n");
   EXPECT_TRUE(space.scenario(3).has_value());
 }
 
@@ -173,7 +173,7 @@ TEST(Space, RefusesAWrongValueAtItsPlace) {
 
 // The four values from 10000001 to 10000002 would round to only two different ones.
 TEST(Space, RefusesARangeWhoseValuesRoundToTheSame) {
-  const std::string closer = "so many values would round to the same; fewer, or a step, would do\n";
+  const std::string closer = "some of these values would round to the same number. Use fewer values, or give a step\n";
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 10000001/s, to: 10000002/s, values: 4}}}"), "13:81: " + closer);
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 10000002/s, to: 10000001/s, values: 4}}}"), "13:81: " + closer);
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 10000001/s, to: 10000002/s, values: 4, spacing: geometric}}}"), "13:81: " + closer);
@@ -182,7 +182,7 @@ TEST(Space, RefusesARangeWhoseValuesRoundToTheSame) {
 
 // The values of a range are computed with 128 bits, which hold 38 digits. A range that needs more is refused.
 TEST(Space, RefusesARangeOfMoreDigitsThanItCanCountWith) {
-  const std::string digits = "from and to together have more than 20 digits, from the largest to the smallest\n";
+  const std::string digits = "'from' and 'to' together span more than 20 digits. Use values that are closer together, or that have fewer decimals\n";
   EXPECT_EQ(refusal("{axes: {cluster.load.appends: {from: 0.00000000000001/s, to: 999999999999999/s, values: 10000}}}"), "13:69: " + digits);
   EXPECT_EQ(valid("{axes: {cluster.load.appends: {from: 0.00001/s, to: 100000/s, values: 3}}}").dimensions()[0].labels[1], "50000.000005/s");
 }
@@ -194,7 +194,7 @@ TEST(Space, RefusesAValueThatCanBeAtNoPoint) {
   EXPECT_NE(said.find("zeebe-9.9"), std::string::npos) << said;
   EXPECT_NE(said.find("(at cluster.partitions=1, cluster.profile=zeebe-9.9)"), std::string::npos) << said;
   EXPECT_EQ(refusal("{axes: {cluster.replication: [1, 7]}}"),
-            "13:41: a replication of 7 needs as many brokers; there are 3 (at cluster.replication=7)\n");
+            "13:41: a replication factor of 7 needs at least as many brokers, but the cluster has 3 (at cluster.replication=7)\n");
 }
 
 TEST(Space, HasAMillionPointsAsEasilyAsTen) {
@@ -254,7 +254,7 @@ TEST(Space, OfEverySweepOfTheLibraryHasOnlyValidPoints) {
 TEST(Space, RefusesMorePointsThanAnybodyCanWaitFor) {
   const std::string wide = "{from: 1, to: 110, step: 1}";
   EXPECT_EQ(refusal("{axes: {cluster.partitions: " + wide + ", simulation.seed: " + wide + ", simulation.replications: " + wide + ", simulation.years: " + wide + "}}"),
-            "13:16: more than 100000000 points: every value of every axis meets every other\n");
+            "13:16: more than 100000000 designs, because a sweep tries every combination of the values of its axes\n");
 }
 
 }  // namespace space_test
