@@ -53,7 +53,7 @@ Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candida
     maker.on_step("Evaluating " + name);
     const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
     const analysis::Report& report = evaluation.report();
-    if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
+    if (!evaluation.broken().empty()) return fail(Place{}, bug_report_said(evaluation.broken().front().what));
     sides.push_back({.name = name, .operand = name, .metrics = report.metrics, .scenario = &source.scenario(), .alarms = report.raised, .source = &source});
     subjects.push_back(report.subject);
   }

@@ -88,6 +88,7 @@ Result<Played> played_to_recovery(const Scenario& scenario, Incident incident) {
 }
 
 Result<Incident> incident_of_place(const Source& source, const Breakable& place, Duration lasts) {
+  if (lasts < 1s || lasts > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
   const Duration length = std::max<Duration>(3min, lasts + 2min);
   Errors warnings;
   auto incident = incident_of({.mode = place.effect, .on = place.on, .lasts = lasts}, length, source.scenario(), source.catalogs(), warnings);
@@ -178,7 +179,6 @@ Result<SharedFault> shared_fault(const std::array<NamedSource, 2>& designs, cons
     fault.place = place->first;
     fault.lasts = lasts.value_or(std::max(fault.lasts, place->second));
   }
-  if (fault.lasts < 1s || fault.lasts > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
   for (std::size_t i = 0; i < designs.size(); ++i) {
     const std::vector<Incident>& own = designs[i].source->scenario().incidents;
     auto incident = fault.is_scripted() ? Result<Incident>(*std::ranges::find(own, on, incident_key))
@@ -225,7 +225,6 @@ Result<Breakage> breakage_of(const Source& source, const std::string& on, std::o
     if (on == incident_key(own)) return own_breakage(scenario, own);
 
   Duration fault = lasts ? *lasts : time_to_recover(design, chosen->kind);
-  if (fault < 1s || fault > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
   auto played = played_fault(source, *chosen, fault);
   const auto outage_at_end = [&] { return outage_at(*played, scenario.clusters.front(), Instant{} + first_fault_of(played->incident) + fault); };
   // The scorecard has the worst place of a kind. At this one, clients may only need the time to leave a silent node.

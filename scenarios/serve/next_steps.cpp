@@ -19,6 +19,7 @@
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/serve/proposed_settings.hpp"
 #include "scenarios/serve/review/differences.hpp"
+#include "scenarios/serve/whole_pages.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -119,8 +120,7 @@ Result<NextSteps> next_steps_of(const Source& source, const Request& request) {
       if (std::ranges::count(found.steps, step.change, &NextStep::change) == 0) found.steps.push_back(std::move(step));
     }
   }
-  if (const auto& broken = variants.outcome().broken; !broken.empty())
-    return fail(Place{}, "this is a bug of nines, please report it: " + broken.front().what);
+  if (const auto& broken = variants.outcome().broken; !broken.empty()) return fail(Place{}, bug_report_said(broken.front().what));
   found.explanation = explained(evaluation, improvements, protections, remedy);
   return found;
 }

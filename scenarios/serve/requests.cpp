@@ -40,13 +40,12 @@
 #include "scenarios/serve/shown_verdict.hpp"
 #include "scenarios/serve/tried.hpp"
 #include "scenarios/text/thousands.hpp"
+#include "scenarios/serve/json_text.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-std::string json_line(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
 template <class Value>
 Json list_of(const std::vector<Value>& values, Json (*json_of_one)(const Value&)) {
@@ -144,10 +143,7 @@ Json tiles_json(const analysis::Scorecard& card) {
   Json tiles = Json::array();
   for (const analysis::Score& score : card)
     if (is_tile(*score.row))
-      tiles.push_back({{"label", score.title + (score.cluster.empty() ? "" : " of " + score.cluster)},
-                       {"figure", score.text},
-                       {"note", score.note()},
-                       {"is_bad", score.mark == analysis::AnswerLine::Mark::bad}});
+      tiles.push_back({{"label", score.title + (score.cluster.empty() ? "" : " of " + score.cluster)}, {"figure", score.text}, {"note", score.note()}});
   return tiles;
 }
 
@@ -183,7 +179,7 @@ class Exchange {
     const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
     if (evaluation.method() == Request::Method::exact) step("Solving");
     const analysis::Report& report = evaluation.report();
-    if (!evaluation.broken().empty()) return fail(Place{}, "this is a bug of nines, please report it: " + evaluation.broken().front().what);
+    if (!evaluation.broken().empty()) return fail(Place{}, bug_report_said(evaluation.broken().front().what));
 
     const std::vector<FieldValue> values = field_values(source, report.subject);
     std::vector<std::string> notes = opened.notes;
@@ -197,13 +193,15 @@ class Exchange {
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("Why: nines explain ") + design_file, "All figures: --full"});
     // The verdict names a single missed requirement already.
-    if (const auto verdict = analysis::verdict_of(report); verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
+    const analysis::DesignVerdict verdict = analysis::verdict_of(report);
+    if (verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
       std::erase(brief.alarms, analysis::miss_said(verdict.missed.front()));
     const ShownVerdict shown = shown_verdict(report, brief);
     for (std::string& alarm : brief.alarms) alarm = wording_of(alarm, brief.wordings).fact;
-    const analysis::Scorecard card = analysis::scorecard_of({&report.metrics, analysis::verdict_of(report), &report.subject});
+    const analysis::Scorecard card = analysis::scorecard_of({&report.metrics, verdict, &report.subject});
     const bool is_imported = !base->own_files.empty() || asked_.value("is_imported", false);
     const auto findings = review::findings_in(source, evaluation, is_imported ? review::Origin::imported : review::Origin::designed);
+    const std::vector<NamePart> parts = name_parts(values, changed->changes);
     const auto has_chart = check_helm_product(scenario);
     return Json{{"text", opened.text()},
                 {"base", base->text()},
@@ -214,7 +212,7 @@ class Exchange {
                 {"product", product_or_default(scenario.clusters.front().product).words.name},
                 {"values", list_of(values, value_json)},
                 {"tiles", tiles_json(card)},
-                {"overview", Json::parse(overview_json(evaluation, name_parts(values, changed->changes)))},
+                {"overview", Json::parse(overview_json(evaluation, parts))},
                 {"terms", list_of(explained_terms(card), term_json)},
                 {"joined_losses", joined_losses(card)},
                 {"required", required_json(report)},
@@ -228,7 +226,7 @@ class Exchange {
                 {"idle", idle_json(idle_brokers_of(source, evaluation.world()))},
                 {"shows_notes", are_about_change},
                 {"breakables", list_of(breakables_of(scenario, evaluation.world()), breakable_json)},
-                {"point", tried_point(scenario, report, name_parts(values, changed->changes))},
+                {"point", tried_point(scenario, report, parts)},
                 {"command", run_command_of(evaluation, design_file)},
                 {"files", list_of(files_named_by(source), sentence_json)},
                 {"without_helm", has_chart ? "" : has_chart.error().front().what},
@@ -378,7 +376,7 @@ class Exchange {
   }
 
   // `share` is the part of this step that is done; negative if that is not known.
-  void step(const std::string& words, double share = -1) { reply_.send(json_line({{"progress", words}, {"share", share}}), Status::ok); }
+  void step(const std::string& words, double share = -1) { reply_.send(json_text(Json{{"progress", words}, {"share", share}}), Status::ok); }
 
   PageMaker maker() {
     PageMaker made{site_.version, site_.build, design_file, {.jobs = site_.jobs}, [this](const std::string& words) { step(words); }};
@@ -416,14 +414,14 @@ constexpr std::pair<const char*, Result<Json> (Exchange::*)()> request_rows[] = 
 }  // namespace
 
 void answer_request(const Site& site, const std::string& name, const std::string& body, Reply& reply) {
-  const auto refuse = [&](Status status, const Errors& errors) { reply.send(json_line({{"errors", list_of(errors, error_json)}}), status); };
+  const auto refuse = [&](Status status, const Errors& errors) { reply.send(json_text(Json{{"errors", list_of(errors, error_json)}}), status); };
   try {
     for (const auto& [known, answer] : request_rows) {
       if (name != known) continue;
       const Json asked = Json::parse(body);
       Exchange exchange(site, asked, reply);
       Result<Json> answered = (exchange.*answer)();
-      return answered ? reply.send(json_line({{"answer", std::move(*answered)}}), Status::ok) : refuse(Status::invalid, answered.error());
+      return answered ? reply.send(json_text(Json{{"answer", std::move(*answered)}}), Status::ok) : refuse(Status::invalid, answered.error());
     }
     refuse(Status::not_found, {{{}, "there is no such request"}});
   } catch (const Json::exception&) {
@@ -431,7 +429,7 @@ void answer_request(const Site& site, const std::string& name, const std::string
   } catch (const std::bad_alloc&) {
     refuse(Status::unavailable, {{{}, "this needs more than " + analysis::size_said(most_worker_bytes) + " of memory: use the command line"}});
   } catch (const std::exception& error) {
-    refuse(Status::internal_error, {{{}, std::string("this is a bug of nines, please report it: ") + error.what()}});
+    refuse(Status::internal_error, {{{}, bug_report_said(error.what())}});
   }
 }
 

@@ -8,6 +8,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "scenarios/serve/json_text.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -126,7 +128,7 @@ std::string tried_text(const TriedDesign& point) {
                          : Json());
   const Json all = Json::array({point.scenario, static_cast<int>(point.row.expectations), parts, metrics, alarms, limits, point.commands,
                                 point.bill_lacks, losses, point.broker, point.product, point.load, point.dollar, tried_row_json(point.board)});
-  return all.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return json_text(all);
 }
 
 std::optional<TriedDesign> read_tried(const std::string& text) {

@@ -25,7 +25,7 @@ Result<Findings> all_findings(const Source& source, const PageMaker& maker) {
   const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
   Outcome outcome;
   Findings found = findings_of(source, evaluation, maker.request, std::nullopt, outcome);
-  if (!outcome.broken.empty()) return fail(Place{}, "this is a bug of nines, please report it: " + outcome.broken.front().what);
+  if (!outcome.broken.empty()) return fail(Place{}, bug_report_said(outcome.broken.front().what));
   found.report.provenance.version = maker.version;
   found.report.provenance.build = maker.build;
   found.commands = {run_command_of(evaluation, maker.file), fmt::format("nines explain {}", maker.file)};
@@ -42,6 +42,8 @@ Designs advised_designs(Adviser& adviser, const Advice& advice, const AdviceOrde
 }
 
 }  // namespace
+
+std::string bug_report_said(const std::string& what) { return "this is a bug of nines, please report it: " + what; }
 
 std::string run_command_of(const Evaluation& evaluation, const std::string& file) {
   return fmt::format("nines run {} --method {}", file, repeating_method(evaluation));

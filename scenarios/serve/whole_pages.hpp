@@ -19,6 +19,9 @@ struct PageMaker {
   std::function<void(const std::string& step)> on_step;
 };
 
+// The error message for a broken invariant.
+std::string bug_report_said(const std::string& what);
+
 std::string run_command_of(const Evaluation& evaluation, const std::string& file);  // It gives the figures of the evaluation.
 
 // The data of a report's page that take no time once the answer is known: without the tables of causes, incident and latency curve.

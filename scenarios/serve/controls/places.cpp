@@ -9,6 +9,7 @@
 #include "scenarios/advise/offer.hpp"
 #include "scenarios/catalog/reader/clouds.hpp"
 #include "scenarios/text/letters.hpp"
+#include "scenarios/serve/json_text.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -59,7 +60,7 @@ std::string regions_json(const Catalogs& catalogs) {
                      {"city", region.city},
                      {"nearest", nearest}});
     }
-  return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return json_text(all);
 }
 
 }  // namespace nines::scenarios::serve

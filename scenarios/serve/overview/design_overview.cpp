@@ -15,16 +15,20 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/serve/overview/ratings.hpp"
+#include "scenarios/serve/json_text.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
 
+const char* tone_key(Rating::Tone tone) {
+  constexpr std::array keys{"", "met", "undecided", "poor", "missed"};
+  return keys.at(static_cast<std::size_t>(tone));
+}
+
 nlohmann::ordered_json ratings_json(const std::vector<Rating>& ratings) {
-  constexpr std::array tones{"", "met", "undecided", "poor", "missed"};
   auto all = nlohmann::ordered_json::array();
   for (const Rating& one : ratings)
-    all.push_back(
-        {{"row", one.row}, {"tone", tones.at(static_cast<std::size_t>(one.tone))}, {"words", one.words}});
+    all.push_back({{"row", one.row}, {"tone", tone_key(one.tone)}, {"words", one.words}});
   return all;
 }
 
@@ -54,9 +58,7 @@ std::string verdict_remark(const analysis::board::Design& design) {
 nlohmann::ordered_json checks_json(const analysis::Report& report) {
   auto all = nlohmann::ordered_json::array();
   for (const analysis::Expectation& line : report.expectations)
-    all.push_back({{"tone", line.verdict == analysis::Verdict::passed   ? "met"
-                            : line.verdict == analysis::Verdict::failed ? "missed"
-                                                                        : "undecided"},
+    all.push_back({{"tone", tone_key(tone_of_requirement(line))},
                    {"words", analysis::requirement_said(line)},
                    {"shortfall", analysis::shortfall_said(line)}});
   return all;
@@ -129,7 +131,7 @@ std::string overview_json(const Evaluation& evaluation, const std::vector<NamePa
         {"checks", checks_json(report)}}},
       {"round_trips", round_trips_json(evaluation.scenario(), evaluation.world())},
       {"parts", words}};
-  return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return json_text(all);
 }
 
 }  // namespace nines::scenarios::serve

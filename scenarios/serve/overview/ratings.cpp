@@ -23,12 +23,9 @@ bool is_requirement_on(const analysis::ScoreRow& row, const std::string& metric)
 
 // By the requirement that fares worst.
 Rating rating_by_requirements(const analysis::ScoreRow& row, const analysis::Report& report) {
-  using enum Rating::Tone;
   Rating rating{std::string(row.key)};
   for (const analysis::Expectation& line : report.expectations) {
-    const Rating::Tone tone = line.verdict == analysis::Verdict::passed   ? met
-                              : line.verdict == analysis::Verdict::failed ? missed
-                                                                          : undecided;
+    const Rating::Tone tone = tone_of_requirement(line);
     if (!is_requirement_on(row, line.metric) || tone <= rating.tone) continue;
     rating.tone = tone;
     rating.words = "required: " + analysis::requirement_said(line);
@@ -82,6 +79,11 @@ Rating rating_of(const analysis::Score& score, const analysis::Report& report,
 }
 
 }  // namespace
+
+Rating::Tone tone_of_requirement(const analysis::Expectation& line) {
+  if (line.verdict == analysis::Verdict::passed) return Rating::Tone::met;
+  return line.verdict == analysis::Verdict::failed ? Rating::Tone::missed : Rating::Tone::undecided;
+}
 
 std::vector<Rating> ratings_of(const analysis::Report& report, const analysis::board::Board& board) {
   std::vector<Rating> all;

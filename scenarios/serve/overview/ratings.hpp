@@ -18,6 +18,8 @@ struct Rating {
   std::string words{};  // The target, or why the figure is poor. It may be empty.
 };
 
+Rating::Tone tone_of_requirement(const analysis::Expectation& line);
+
 // One for each tile of the scorecard. `board` has only this design.
 std::vector<Rating> ratings_of(const analysis::Report& report, const analysis::board::Board& board);
 

@@ -6,6 +6,7 @@
 
 #include "analysis/report/board/differences.hpp"
 #include "analysis/report/board/views.hpp"
+#include "scenarios/serve/json_text.hpp"
 
 namespace nines::scenarios::serve {
 namespace {
@@ -65,7 +66,7 @@ std::string tried_board_json(const std::vector<TriedDesign>& all, std::size_t sh
     answer["since_pinned"] = {{"figures", differences_json(before, present)},
                               {"trade", trade_said(before, present)}};
   }
-  return answer.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return json_text(answer);
 }
 
 }  // namespace nines::scenarios::serve

@@ -1,5 +1,5 @@
 // The picture of the shown cluster with the board's marks. Pointing at a place shows what its loss leaves.
-import {layout_said, loss_of, loss_said, places, places_at, worst_place} from './quorum.mjs';
+import {layout_said, levels, loss_of, loss_said, places, places_at, worst_place} from './quorum.mjs';
 
 /**
  * @typedef {import('./quorum.mjs').Level} Level
@@ -213,8 +213,6 @@ function quorum_meter({up, size, needed, stopped}) {
 
 /** @type {(board: Board, preview?: Preview) => HTMLElement} */
 function failure_marks({failures, rows: [row]}, preview) {
-  /** @type {Level[]} */
-  const levels = ['node', 'zone', 'region'];
   const items = levels.map((level, i) => {
     if (preview && level === 'zone' && has_only_sites()) return false;
     const content = [el('span', null, `${capital(failures[i])} fails`), ' ', board_chip(row.marks[level])];

@@ -1,5 +1,6 @@
 // The chart against cost on the first screen: its choice of figure, and what pointing at a design shows.
 import {chart_drawing} from './chart_drawing.mjs';
+import {levels} from './quorum.mjs';
 
 /** @typedef {import('./chart_drawing.mjs').Dot} Dot */
 
@@ -18,7 +19,7 @@ function figures_of({columns}, {cells}) {
 
 /** @type {(board: Board, dot: Dot) => unknown[]} */
 function card_of(board, {row, tried, trade}) {
-  const marks = ['node', 'zone', 'region'].map((key, i) =>
+  const marks = levels.map((key, i) =>
     el('span', null, `${capital(board.failures[i])} `, board_chip(row.marks[key])),
   );
   return [

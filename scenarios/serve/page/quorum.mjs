@@ -12,6 +12,9 @@
  * @property {number} needed
  */
 
+/** @type {Level[]} The order is that of a board's `failures`. */
+const levels = ['node', 'zone', 'region'];
+
 /** @returns {Places} */
 const places = () => cluster.places;
 
@@ -122,4 +125,4 @@ function layout_said(title_of, marks) {
   return loss_said(title_of(level, place), level, loss) + lesson;
 }
 
-export {layout_said, loss_of, loss_said, places, places_at, worst_place};
+export {layout_said, levels, loss_of, loss_said, places, places_at, worst_place};

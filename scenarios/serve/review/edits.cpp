@@ -74,6 +74,10 @@ std::string kubernetes_size(std::int64_t bytes) {
   return bytes % gib == 0 ? fmt::format("{}Gi", bytes / gib) : fmt::format("{}Mi", (bytes + mib - 1) / mib);
 }
 
+bool is_spread_over_zones(const Cluster& cluster) {
+  return cluster.spread == Spread::zone || cluster.spread == Spread::scheduler;
+}
+
 std::string zone_constraint(const std::string& labels) {
   return "{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, "
          "labelSelector: {matchLabels: {" +

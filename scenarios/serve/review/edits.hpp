@@ -49,4 +49,6 @@ std::string kubernetes_size(std::int64_t bytes);  // "64Gi", or "1500Mi" if that
 // One item of topologySpreadConstraints, on one line.
 std::string zone_constraint(const std::string& labels);
 
+bool is_spread_over_zones(const Cluster& cluster);
+
 }  // namespace nines::scenarios::serve::review

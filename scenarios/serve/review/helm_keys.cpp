@@ -137,11 +137,10 @@ void add_spread_key(const Deployment& deployment, const ChartDefaults& chart, co
 
 void add_helm_spread(EditList& list) {
   const Cluster& cluster = list.after.clusters.front();
-  const bool is_spread = cluster.spread == Spread::zone || cluster.spread == Spread::scheduler;
   const bool needs_pins =
       cluster.spread == Spread::zone && needs_pinned_brokers(cluster, places_of(list.after.topology));
   const OwnKey* key = list.key_for(spread_path);
-  if (list.difference_at(spread_path) == nullptr || !is_spread) return;
+  if (list.difference_at(spread_path) == nullptr || !is_spread_over_zones(cluster)) return;
   if (needs_pins || key == nullptr || list.before.clusters.front().spread == Spread::scheduler) {
     const std::string why =
         needs_pins ? "Each broker must be pinned to a zone, which one key cannot do."

@@ -4,6 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "scenarios/serve/json_text.hpp"
+
 namespace nines::scenarios::serve::review {
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(OwnKey, role, resource, key, value, file, line, topic, note)
@@ -15,10 +17,6 @@ namespace {
 constexpr std::array kinds_of_files{"other", "helm", "strimzi", "kafka"};
 constexpr std::array kinds_of_harm{"obstacle", "lost_data", "outage", "warning"};
 
-std::string dumped(const nlohmann::json& json) {
-  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-}
-
 nlohmann::json step_object(const NextStep& step) {
   return {
       {"what", step.what},       {"gains", step.gains},
@@ -28,7 +26,7 @@ nlohmann::json step_object(const NextStep& step) {
 
 }  // namespace
 
-std::string json_of(const NextStep& step) { return dumped(step_object(step)); }
+std::string json_of(const NextStep& step) { return json_text(step_object(step)); }
 
 std::string json_of(const std::vector<Finding>& findings) {
   nlohmann::json all = nlohmann::json::array();
@@ -39,14 +37,14 @@ std::string json_of(const std::vector<Finding>& findings) {
                    {"sentences", one.sentences},
                    {"keys", one.keys},
                    {"fix", one.fix ? step_object(*one.fix) : nlohmann::json()}});
-  return dumped(all);
+  return json_text(all);
 }
 
 std::string json_of(const OwnFiles& own) {
-  return dumped({{"kind", kinds_of_files.at(static_cast<std::size_t>(own.kind))},
-                 {"scenario", own.scenario},
-                 {"cluster", own.cluster},
-                 {"keys", own.keys}});
+  return json_text(nlohmann::json{{"kind", kinds_of_files.at(static_cast<std::size_t>(own.kind))},
+                                  {"scenario", own.scenario},
+                                  {"cluster", own.cluster},
+                                  {"keys", own.keys}});
 }
 
 Result<OwnFiles> own_files_in(const std::string& json) {
@@ -64,9 +62,9 @@ Result<OwnFiles> own_files_in(const std::string& json) {
 }
 
 std::string json_of(const Edits& edits, OwnFiles::Kind kind) {
-  return dumped({{"kind", kinds_of_files.at(static_cast<std::size_t>(kind))},
-                 {"edits", edits.edits},
-                 {"others", edits.others}});
+  return json_text(nlohmann::json{{"kind", kinds_of_files.at(static_cast<std::size_t>(kind))},
+                                  {"edits", edits.edits},
+                                  {"others", edits.others}});
 }
 
 }  // namespace nines::scenarios::serve::review

@@ -274,10 +274,7 @@ class KafkaEdits {
 
   void add_spread() {
     const std::string path = "cluster.spread";
-    const auto is_spread = [](const Cluster& one) {
-      return one.spread == Spread::zone || one.spread == Spread::scheduler;
-    };
-    if (is_spread(was_) || !is_spread(is_)) return;
+    if (is_spread_over_zones(was_) || !is_spread_over_zones(is_)) return;
     if (is_.spread == Spread::zone && needs_pinned_brokers(is_, places_of(list_.after.topology)))
       return list_.explain(
           path,
