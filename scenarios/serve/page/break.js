@@ -23,6 +23,21 @@ const leader_places = [
   {group: 'Two crashes at once', label: 'The leader and a follower', on: 'leader,follower'},
 ];
 
+/**
+ * Explains why the film's times differ from the mark that "Design" shows for the same kind of failure.
+ * @param {{group: string, label: string}} place
+ */
+function mark_note(place) {
+  const level = (leader_places.includes(place) ? place.label : place.group).toLowerCase(),
+    {mark, text} = kept.shown.overview.board.rows[0].marks[level] ?? {};
+  if (!mark || !/\d/.test(text)) return false;
+  const why =
+    mark === 'good'
+      ? 'The time to recover also includes client timeouts and the return to normal latency.'
+      : `That is for the worst ${level} and a failure of average length. The film simulates only this one failure.`;
+  return el('p', {class: 'hint mark-note'}, tight(`"Design" shows that requests fail for ${text.slice(2)} after a ${level} failure. ${why}`));
+}
+
 function break_place(on) {
   keep({fault: {seconds: 0, ...kept.fault, on}});
   open_view('break', 'with focus');
@@ -56,6 +71,7 @@ function break_view(rival_part) {
     refill(
       stage,
       !other && el('p', {class: 'verdict'}, tight(answer.sentences.join(' '))),
+      !other && mark_note(chosen()),
       framed_page('Film of the failure', page, film => start_film(film, other)),
       !other && el('h2', null, 'What users notice'),
       el('div', {class: 'story'}, story.map(text => el('p', null, tight(text)))),

@@ -223,7 +223,12 @@ function failure_marks({failures, rows: [row]}, preview) {
       el('button', {type: 'button', ...pointing_at(preview, level, worst_place(level))}, content),
     );
   });
-  return el('ul', {class: 'board marks', 'aria-label': 'For how long requests fail'}, items);
+  return el(
+    'div',
+    null,
+    el('p', {class: 'hint', id: 'marks-title'}, 'How long requests fail'),
+    el('ul', {class: 'board marks', 'aria-labelledby': 'marks-title'}, items),
+  );
 }
 
 /** @param {Design} design */

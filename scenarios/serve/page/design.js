@@ -148,15 +148,35 @@ function design_losses() {
   return [box_heading('What each failure does', ''), losses, safety, el('details', {class: 'terms'}, el('summary', null, 'What the terms mean'), terms)];
 }
 
+/**
+ * An imported cluster can have many findings. On a wide screen they lead the sidebar, so that the tiles, the picture
+ * and the chart stay visible and show the effect of each fix. Otherwise they follow the title.
+ * @type {(findings: HTMLElement, title: HTMLElement, sidebar: HTMLElement) => void}
+ */
+function place_findings(findings, title, sidebar) {
+  const narrow = matchMedia('(max-width: 900px)'); // The breakpoint of shell.css
+  function place() {
+    const is_beside = Boolean(kept.shown?.recipe.imported) && !narrow.matches;
+    if (findings.parentNode && is_beside === sidebar.contains(findings)) return; // Moving them would drop the focus.
+    if (is_beside) sidebar.prepend(findings);
+    else title.after(findings);
+  }
+  when('shown', place);
+  when('answered', (/** @type {Ended} */ {origin}) => ['paste', 'file'].includes(origin) && sidebar.scrollTo(0, 0));
+  narrow.addEventListener('change', place);
+}
+
 // `given` has the parts that the modules make: see start.mjs.
 function design_view(given) {
   const notes = design_notes(),
-    steps = steps_part();
+    steps = steps_part(),
+    title = design_title(),
+    sidebar = design_sidebar(given);
+  place_findings(given.findings, title, sidebar);
   const first_screen = el(
     'div',
     {class: 'summary'},
-    design_title(),
-    el('div', {id: 'findings'}),
+    title,
     el('div', {class: 'judged'}, given.verdict, given.name),
     notes.urgent,
     given.tiles.main,
@@ -181,5 +201,5 @@ function design_view(given) {
     given.survey_soon();
     steps.update();
   }
-  return {node: el('div', {class: 'with-sidebar design'}, first_screen, design_sidebar(given), rest), enter};
+  return {node: el('div', {class: 'with-sidebar design'}, first_screen, sidebar, rest), enter};
 }

@@ -9,7 +9,7 @@ function stepper(field, input, commit) {
     commit();
   };
   // The arrow keys do the same in the field itself.
-  const button = (sign, word, by) => el('button', {type: 'button', tabindex: -1, 'aria-label': `${word} ${field.label.toLowerCase()}`, onclick: step(by)}, sign);
+  const button = (sign, word, by) => el('button', {type: 'button', tabindex: -1, 'data-word': word, onclick: step(by)}, sign);
   return el('div', {class: 'stepper'}, button('−', 'Fewer', -1), input, button('+', 'More', 1));
 }
 
@@ -45,6 +45,8 @@ function form_field(prefix, field, help, commit) {
     node.hidden = !given;
     node.classList.toggle('labelled', Boolean(given?.label));
     refill(label, given?.label ? verbatim('span', null, given.label) : field.label);
+    for (const button of node.querySelectorAll('.stepper button'))
+      button.setAttribute('aria-label', `${button.dataset.word} ${label.textContent.toLowerCase()}`); // The noun depends on the product.
     moved.textContent = given?.was ? `Changed too, from ${given.was}` : '';
     if (!given || (is_edited && document.activeElement === input)) return;
     const all = given.choices.some(one => one.value === given.value) ? given.choices : [...given.choices, {value: given.value, text: given.value}],

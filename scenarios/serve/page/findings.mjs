@@ -13,9 +13,11 @@ function finding_row(subject, apply) {
     [sign, title, words, fix] = [el('span', {class: 'sign', role: 'img'}), el('h3'), el('span'), el('div', {class: 'fix'})],
     own = el('div', {class: 'own', hidden: true}, group.node),
     opener = action('Set it yourself', toggle, {class: 'link', 'aria-expanded': 'false'}),
-    node = el('li', null, sign, el('div', null, title, el('p', null, words, ' ', opener)), fix, own);
+    reason = el('details', null, el('summary', null, title), el('p', null, words, ' ', opener)),
+    node = el('li', null, sign, reason, fix, own);
   /** @type {Control[]} */
   let controls = [];
+  let was_first = false;
   function toggle() {
     own.hidden = !own.hidden;
     opener.setAttribute('aria-expanded', String(!own.hidden));
@@ -28,7 +30,11 @@ function finding_row(subject, apply) {
   }
   /** @type {(finding: Finding, design: Design) => void} */
   function show(finding, design) {
-    const is_warning = finding.harm === 'warning';
+    const is_warning = finding.harm === 'warning',
+      is_first = finding === design.findings[0];
+    // Only the most harmful finding opens by itself, so that all titles and fixes fit on the screen.
+    if (is_first !== was_first && own.hidden) reason.open = is_first;
+    was_first = is_first;
     node.className = `finding ${finding.harm}`;
     sign.textContent = is_warning ? '▲' : '✗';
     sign.setAttribute('aria-label', is_warning ? 'Warning' : 'Serious');
@@ -44,14 +50,14 @@ function finding_row(subject, apply) {
 /** @param {Design} design */
 function findings_title({findings, recipe}) {
   if (findings.length === 0) return recipe.changes.length > 0 ? '✓ No finding is left' : '✓ No findings';
-  return findings.length === 1 ? '1 finding' : `${findings.length} findings, the most harmful first`;
+  return findings.length === 1 ? '1 finding' : `${findings.length} findings, worst first`;
 }
 
-/** @param {HTMLElement} node The place that the view "Design" keeps for them. */
-function show_findings_in(node) {
+function findings_part() {
   const [title, list] = [el('h2', {tabindex: -1}), el('ol')],
     to_edits = action('See the changes to your files', () => open_view('take', 'with focus'), {class: 'link'}),
-    folder = action('Hide', fold, {class: 'link', 'aria-expanded': 'true'});
+    folder = action('Hide', fold, {class: 'link', 'aria-expanded': 'true'}),
+    node = el('div', {id: 'findings', hidden: true}, el('div', {class: 'heading'}, title, folder, to_edits), list);
   /** @type {Map<string, ReturnType<typeof finding_row>>} */
   const rows = new Map();
   /** @type {{id?: string, answer?: Explained}} */
@@ -82,7 +88,8 @@ function show_findings_in(node) {
     node.hidden = findings.length === 0 && !recipe.imported?.files;
     title.textContent = findings_title(design);
     to_edits.hidden = !recipe.imported?.files || recipe.changes.length === 0;
-    folder.hidden = findings.length === 0;
+    folder.hidden = findings.length === 0 || !recipe.imported;
+    if (!recipe.imported && list.hidden) fold(); // Only an import has the button that shows them again.
     for (const [subject, row] of rows) {
       if (findings.some(one => one.subject === subject)) continue;
       if (row.node.contains(document.activeElement)) title.focus({preventScroll: true});
@@ -97,8 +104,7 @@ function show_findings_in(node) {
     });
     show_repairs();
   });
-  node.hidden = true;
-  node.append(el('div', {class: 'heading'}, title, to_edits, folder), list);
+  return node;
 }
 
-export {show_findings_in};
+export {findings_part};

@@ -65,7 +65,8 @@ function tile_at(design, index) {
       words && note.includes(words)
         ? note
         : words.replace(/ needed$/, note.includes(' needed') ? ' required' : '$&'),
-    node = key_tile(label, with_small_unit(figure), status === note ? '' : note);
+    rest = status.endsWith(' required') ? note.replace(/^(\S+) needed/, 'the load is $1') : note,
+    node = key_tile(label, with_small_unit(figure), status === note ? '' : rest);
   fill(
     node,
     {class: tone || null, 'data-row': row, title: reworded(sentence(design.terms[index].meaning))},

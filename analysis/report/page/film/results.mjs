@@ -54,6 +54,14 @@ function result_card(reel) {
   );
 }
 
+/** @returns {string[]} The sentences on how to read the figures. */
+function notes() {
+  const general = data.notes ?? ['This is a single simulation run. The times vary from one failure to the next.'],
+    outlasts_outage = reels.some(({log: {result}}) => result.stopped.value && (result.recovery.value ?? 0) > result.stopped.value + 1),
+    recovery = 'The time to recover exceeds the outage because it lasts until errors, including late client timeouts, and latency are back to normal.';
+  return outlasts_outage ? [recovery, ...general] : general;
+}
+
 /**
  * The lines that the terminal prints.
  * @param {Reel} reel
@@ -63,4 +71,4 @@ function answer_lines({log, say}) {
   return el('div', null, is_pair && as_named('h2', null, log.scenario), el('dl', null, lines));
 }
 
-export {answer_lines, as_named, result_card, titles};
+export {answer_lines, as_named, notes, result_card, titles};
