@@ -57,7 +57,7 @@ std::optional<Rejection> rejection_of(const RequestHead& head, const std::string
     return Rejection{Status::forbidden, "This server does not answer to that host name. Open the address that nines serve printed."};
   if (head.origin && *head.origin != "http://" + head.host) return Rejection{Status::forbidden, "Requests from other sites are refused."};
   if (!is_same_secret(token_in(head), token))
-    return Rejection{Status::forbidden, "The token is missing or wrong. Open the whole address that nines serve printed; each start has a new one.",
+    return Rejection{Status::forbidden, "The token is missing or wrong. Open the whole address that nines serve printed. It changes at every start.",
                      head.method == "GET" && head.path == "/"};
   return std::nullopt;
 }

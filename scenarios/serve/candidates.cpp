@@ -27,7 +27,7 @@ Paper completed_paper(Paper paper, const Decision& decision, const std::vector<N
   for (const NamedDesign& one : candidates)
     if (!one.assumed.empty()) names[analysis::listed(one.assumed)].push_back(one.name);
   for (const auto& [assumed, some] : names)
-    paper.alarms.push_back("Assumed for " + analysis::listed(some) + ", because the files do not say it: " + assumed + '.');
+    paper.alarms.push_back("Assumed for " + analysis::listed(some) + ", because the files do not specify them: " + assumed + '.');
   const auto planned = std::ranges::find_if(candidates, [](const NamedDesign& one) { return !one.growth.empty(); });
   if (planned != candidates.end()) paper.requirements.push_back({decision.has_one_load ? "Growth" : "Growth for " + planned->name, planned->growth});
   for (const NamedDesign& one : candidates)

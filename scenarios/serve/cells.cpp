@@ -16,16 +16,16 @@ std::vector<ExplainedTerm> explained_terms(const analysis::Scorecard& card) {
       {"cost", "the bill for machines, disks, traffic and services"},
       {"availability", "the share of time in which every partition accepts writes. The range is for rarer or more frequent failures"},
       {"requests", "the share of the clients' requests that succeed at the first attempt"},
-      {"latency", "99 of 100 requests take at most this long while everything runs"},
+      {"latency", "99 of 100 requests finish within this time when nothing has failed"},
       {"quorum_loss", "too few replicas of a partition run, so it stops until one returns"},
       {"tolerates", "how many brokers can fail at once without stopping a partition"},
-      {"throughput", "the highest load that the cluster sustains while everything runs"},
+      {"throughput", "the highest load that the cluster sustains when nothing has failed"},
       {"without_zone", "the load that it still sustains after the worst zone has failed"},
-      {"data_loss", "how often writes are lost that the cluster has confirmed"}};
+      {"data_loss", "how often acknowledged writes are lost"}};
   std::vector<ExplainedTerm> all;
   for (const analysis::Score& score : card)
     if (is_tile(*score.row)) all.push_back({score.title, of_tiles.at(score.row->key)});
-  all.push_back({"Failure", "each one hits the worst place and lasts its mean time. What is destroyed does not return"});
+  all.push_back({"Failure", "each failure hits the worst location and lasts for its mean duration. Destroyed hardware does not come back"});
   for (const analysis::Score& score : card) {
     const std::string cause = score.loss.value_or(analysis::LossOutcome{}).cause, meaning(analysis::meaning_of_cause(cause));
     if (!meaning.empty() && std::ranges::count(all, meaning, &ExplainedTerm::meaning) == 0) all.push_back({analysis::capitalized(cause), meaning});

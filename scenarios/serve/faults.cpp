@@ -88,7 +88,7 @@ Result<Played> played_to_recovery(const Scenario& scenario, Incident incident) {
 }
 
 Result<Incident> incident_of_place(const Source& source, const Breakable& place, Duration lasts) {
-  if (lasts < 1s || lasts > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
+  if (lasts < 1s || lasts > longest_fault) return fail(Place{}, "a fault must last between a second and an hour");
   const Duration length = std::max<Duration>(3min, lasts + 2min);
   Errors warnings;
   auto incident = incident_of({.mode = place.effect, .on = place.on, .lasts = lasts}, length, source.scenario(), source.catalogs(), warnings);
@@ -156,7 +156,8 @@ Result<std::pair<Breakable, Duration>> shared_place(const NamedSource& one, cons
   const std::vector<Breakable> all = filmable_places(one.source->scenario(), design.world());
   const auto found = std::ranges::find(all, on, &Breakable::on);
   if (found == all.end())
-    return fail(Place{}, fmt::format("both designs must get the same fault, and \"{}\" does not have '{}'. Choose a place of the leader", one.name, on));
+    return fail(Place{},
+                fmt::format("both designs must get the same fault, and \"{}\" does not have '{}'. Choose an option under \"Where the leader runs\"", one.name, on));
   // Clients may need the time to leave a silent node, whatever place it is in.
   return std::pair{*found, std::max<Duration>({2min, time_to_recover(design, found->kind), time_to_recover(design, analysis::LossKind::node)})};
 }

@@ -162,7 +162,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
                                                  analysis::exact_time_said(std::chrono::duration<double>(options_.work_time).count()) +
                                                  ". Use the command line for this design, or start nines serve with a longer --max-time."}
             : Rejection{Status::internal_error, "The work ended unexpectedly. It may need more than " + analysis::size_said(most_worker_bytes) +
-                                                    " of memory: use the command line."};
+                                                    " of memory. Use the command line."};
     leave(has_answered_ ? '\n' + error_line(why.why) : response_to(why));
   }
 

@@ -177,7 +177,7 @@ class Exchange {
     const Source& source = opened.source;
     const Scenario& scenario = source.scenario();
     const Evaluation evaluation = Evaluator().evaluate(source, maker().request);
-    if (evaluation.method() == Request::Method::exact) step("Solving");
+    if (evaluation.method() == Request::Method::exact) step("Computing");
     const analysis::Report& report = evaluation.report();
     if (!evaluation.broken().empty()) return fail(Place{}, bug_report_said(evaluation.broken().front().what));
 
@@ -427,7 +427,7 @@ void answer_request(const Site& site, const std::string& name, const std::string
   } catch (const Json::exception&) {
     refuse(Status::bad_request, {{{}, "the request is not the JSON that the page sends"}});
   } catch (const std::bad_alloc&) {
-    refuse(Status::unavailable, {{{}, "this needs more than " + analysis::size_said(most_worker_bytes) + " of memory: use the command line"}});
+    refuse(Status::unavailable, {{{}, "this needs more than " + analysis::size_said(most_worker_bytes) + " of memory. Use the command line"}});
   } catch (const std::exception& error) {
     refuse(Status::internal_error, {{{}, bug_report_said(error.what())}});
   }

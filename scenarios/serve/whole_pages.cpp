@@ -66,7 +66,7 @@ Result<AdvicePage> advice_page_of(const AdviceOrder& order, const PageMaker& mak
   if (!adviser) return fail(adviser.error());
   maker.on_step("Searching " + analysis::grouped((*adviser)->space().points()) + " designs");
   const Advice advice = (*adviser)->advise();
-  if (!advice.choice) return fail(Place{}, "no cluster carries this load: divide it among several clusters");
+  if (!advice.choice) return fail(Place{}, "no single cluster sustains this load. Split it across several clusters");
 
   maker.on_step("Writing the decision paper");
   analysis::Provenance from;

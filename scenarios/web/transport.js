@@ -1,6 +1,6 @@
 'use strict';
 // Carries the requests of nines.html to a Web Worker. It takes the place of ../serve/page/server.js.
-const link_words = location.protocol === 'file:' ? 'Others open it with "Paste…" in their own nines.html.' : 'It opens this design for others.';
+const link_words = location.protocol === 'file:' ? 'Others open it with "Paste…" in their own nines.html.' : 'Others can open this design with the link.';
 const most_body_bytes = 1 << 20, // As in ../serve/limits.hpp.
   most_idle_bytes = 256 << 20; // A worker frees its memory only when it ends.
 let unpacked = null, // A promise of {module, script_url}. All workers share the compiled module, so a new one starts in milliseconds.
@@ -33,7 +33,7 @@ const work_on = (worker, request, signal, take) =>
 // Calls `take` with each line of the response. It ends after the last one, or when `signal` aborts.
 async function send_request(name, body, signal, take) {
   const refuse = what => take({errors: [{what}]});
-  if (new Blob([body]).size > most_body_bytes) return refuse('The page takes texts of up to 1 MiB. For larger ones, use the command line.');
+  if (new Blob([body]).size > most_body_bytes) return refuse('The page accepts up to 1 MiB of text. For larger inputs, use the command line.');
   try {
     const engine = await (unpacked ??= unpack_engine());
     if (signal.aborted) return;

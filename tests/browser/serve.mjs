@@ -54,7 +54,7 @@ async function check_saved_scenario(page, user) {
   const printed = spawnSync(process.env.NINES, ['run', 'design.yaml', '--method', 'exact'], {cwd: folder, encoding: 'utf8'}).stdout.replace(/\s+/g, ' '),
     figures = await tiles(page),
     further = await page.locator('.further > div').evaluateAll(all => all.map(tile => `${tile.querySelector('dt').firstChild.data} ${tile.querySelector('.value').textContent}`)),
-    [availability] = (await texts(page, '[data-row=availability]'))[0].match(/[\d.]+ %(?=;)/),
+    [availability] = (await texts(page, '[data-row=availability]'))[0].match(/[\d.]+ %(?= \(range)/),
     [, quorum_losses] = (await texts(page, '[data-row=quorum_loss]'))[0].match(/; (.*) with operator errors/),
     main = [`Cost ${figures[0]}`, `Availability ${availability}: ${figures[1]}`, `Quorum loss ${quorum_losses}`, `Throughput ${figures[3]}`],
     lines = await page.locator('.whole-answer li').evaluateAll(all => all.map(line => [...line.children].map(part => part.textContent).join(' ')));

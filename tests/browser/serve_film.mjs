@@ -30,11 +30,18 @@ await settled(page);
 await page.locator('#design').getByRole('button', {name: /Zone a/}).first().click();
 await check_first_screen('one design');
 await shows(film, '.why', /loses its leader/);
+await shows(page, '.mark-note', /requests fail for 10 s after a zone failure\. Recovery also waits for client timeouts/);
 
 // From the board
 await show('etcd-five-nodes');
 await user.tab('Compare');
-await page.getByRole('button', {name: /^Play Three and Design/}).click();
+const offer = page.getByRole('button', {name: /^Simulate Three and Design/});
+await offer.waitFor();
+await page.setViewportSize({width: 320, height: 768});
+const {x, width} = await offer.boundingBox();
+check(x + width <= 320, `on a phone, the button for both films ends at ${x + width} pixels`);
+await page.setViewportSize({width: 1366, height: 768});
+await offer.click();
 await film.locator('.pair').waitFor();
 await check_first_screen('two designs');
 await shows(film, '.design h2', /^Three$/, /^Design [A-Z]/);

@@ -89,7 +89,7 @@ async function azure(page, user) {
 
 async function sites(page, user) {
   const near = 'Round trip munich to augsburg';
-  await user.press('In own data centres');
+  await user.press('On-premises');
   await user.fill('#advise', {'Data centres': 'munich, augsburg, dublin', [near]: '32ms', 'Round trip munich to dublin': '32ms'});
   await user.fill('#advise', {'vCPUs of a machine': '16', 'Memory of a machine': '64GiB', 'Price of a machine': '300 EUR'});
   await user.press('Get advice');
@@ -136,13 +136,27 @@ async function import_file(page, user, name) {
   await user.paste(readFileSync(own_file(name), 'utf8'));
   writeFileSync(`${folder}/${name}`, nines('import', own_file(name)));
   await has_figures_of(page, name);
-  const [all, tile] = await Promise.all(['#findings', '.tiles'].map(part => page.locator(part).first().boundingBox()));
-  check(all.y + all.height <= Math.min(tile.y, 768), `${page.title_of_test}: the findings are not first, or not on the first screen`);
+  const parts = ['#findings', '.tiles', '.picture', '.cost-chart'],
+    boxes_of = () => Promise.all(parts.map(part => page.locator(part).first().boundingBox())),
+    boxes = await boxes_of();
+  is(page, parts.filter((_, i) => boxes[i].y < 0 || boxes[i].y + boxes[i].height > 768), [], 'parts outside the first screen');
+  check(boxes[0].y < boxes[1].y && boxes[0].x < boxes[1].x, `${page.title_of_test}: the findings are not first`);
+  is(page, await page.locator('.finding > details[open]').count(), 1, 'open explanations');
+  await user.activate(page.locator('.finding summary').last());
+  is(page, await page.locator('.finding > details[open]').count(), 2, 'open explanations after asking why');
+
+  await page.setViewportSize({width: 390, height: 800});
+  await page.locator('.summary #findings').waitFor();
+  const [all, tile] = await boxes_of();
+  check(all.y + all.height <= tile.y, `${page.title_of_test}: the findings are not first on a phone`);
+  await looks_right(page);
+  await page.setViewportSize({width: 1366, height: 768});
+  await page.locator('.sidebar #findings').waitFor();
 }
 
 async function strimzi(page, user) {
   await import_file(page, user, 'strimzi_strict.yaml');
-  is(page, await findings(page), ['One stopped broker causes an outage', 'The loss of a zone stops it', 'The files show no backup'], 'the findings');
+  is(page, await findings(page), ['One stopped broker causes an outage', 'Losing a zone stops the cluster', 'The files show no backup'], 'the findings');
   await looks_right(page);
   await apply_fix(page, user, 'One stopped broker');
   await shows(page, '.finding', /Use a third zone/);
@@ -162,7 +176,7 @@ async function values(page, user) {
   const name = 'values_two_replicas.yaml',
     others = ['The files show no backup', 'The secondary storage has only one node'];
   await import_file(page, user, name);
-  is(page, await findings(page), ['One stopped broker causes an outage', 'The loss of a zone stops it', ...others], 'the findings');
+  is(page, await findings(page), ['One stopped broker causes an outage', 'Losing a zone stops the cluster', ...others], 'the findings');
   await looks_right(page);
   await proposed(page);
   const best = page.locator('.steps li', {hasText: 'Keep three replicas'});
@@ -171,7 +185,7 @@ async function values(page, user) {
   is(page, await findings(page), [others[0], 'It uses 3 zones, but the loss of one can stop it', others[1]], 'the findings after three replicas');
   await shows(page, '.finding', /stops 2 of 4 partitions.*Brokers: 4 → 6, Partitions: 4 → 6/);
   for (const title of ['It uses 3 zones', ...others]) await apply_fix(page, user, title);
-  await shows(page, '#findings h2', /No finding is left/);
+  await shows(page, '#findings h2', /No findings left/);
   const sized = ['replication=3', 'spread=zone', 'brokers=6', 'partitions=6', 'components.secondaryStorage.replicas=3'].map(one => `cluster.${one}`);
   await has_figures_of(page, name, ...sized, 'operations.backup.every=24h');
 

@@ -31,7 +31,7 @@ async function ends_well(page, {tab}, headline) {
 }
 
 async function two_data_centres(page, user) {
-  await user.press('In own data centres');
+  await user.press('On-premises');
   await user.press('Get advice');
   await shows(page, '#advice-sites-about', /Name your data centres/);
   await user.fill('#advise', {

@@ -150,6 +150,7 @@ async function five_members(page, user) {
     'the differences',
   );
   await shows(page, '.meter', /^5 of 5 up, 3 needed/);
+  is(page, await page.getByRole('button', {name: 'More members'}).count(), 1, 'buttons that add a member');
 
   // The arrow leads from the centre of the earlier point to the ring of the new one.
   const [arrow, from, to] = await Promise.all(
@@ -202,7 +203,7 @@ async function two_zones(page) {
     is(page, await focused(), name, 'the focus');
   }
   await surveyed(page);
-  await shows(page, '#picture-story', /^The quorum survives any one zone/);
+  await shows(page, '#picture-story', /^The quorum survives the loss of any zone/);
   await reach('Try 1 zone', 'Tab');
   await reach('Try 2 zones', 'ArrowRight');
   await shows(page, '.dot-card:visible', /does not survive a zone/);
@@ -254,7 +255,7 @@ async function own_sites(page, user) {
   await check_all_looks(page);
   await user.fill('.sidebar > .fields', {'Availability target': '99.999%'});
   await shows(page, '.judgement > summary', /^✗ 0 of 1 .*Not met: uptime 99\.999 %$/);
-  await shows(page, '.tiles > .missed', /^Downtime a year✗.*99\.999 % allows 5\.3 min/);
+  await shows(page, '.tiles > .missed', /^Downtime per year✗.*99\.999 % allows 5\.3 min/);
   await page.locator('.judgement > summary').click();
   await shows(
     page,
@@ -274,7 +275,7 @@ async function imported_values(page, user) {
   is(
     page,
     await texts(page, '.tiles > .poor dt'),
-    ['Downtime a year▲', 'Quorum loss▲', 'Tolerates▲', 'Without a zone▲'],
+    ['Downtime per year▲', 'Quorum loss▲', 'Tolerates▲', 'Without a zone▲'],
     'the poor figures',
   );
   await user.fill('.sidebar > .fields', {Replicas: '3'});
@@ -340,6 +341,7 @@ const jobs = [
     'two-regions-failover',
     'eks',
     'management-three',
+    'three-zones&brokers=4&partitions=4', // It has a finding.
     'three-zones&brokers=24&partitions=24',
   ].map(name => [`from=camunda-${name}`, fits]),
 ];

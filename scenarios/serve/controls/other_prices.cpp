@@ -70,7 +70,7 @@ PriceMove move_to_prices(const std::string& name, const Source& source) {
                       {"costs.services", "costs.servicePrices", "costs.disks", "costs.secondaryStorage.type",
                        "costs.secondaryStorage.disk.type", "operations.recoveryRegion"});
   move.note = "Regions, machines and disks are replaced by similar ones of " + name +
-              ". Managed services, own prices and the region of the backups are not carried over.";
+              ". Managed services, custom prices and the region of the backups are not carried over.";
   return move;
 }
 

@@ -4,7 +4,7 @@
 // `form` is that of requirements.mjs.
 function advise_view(form) {
   const errors = error_box(),
-    outdated = el('p', {class: 'errors', role: 'status', hidden: true}, 'This advice is for earlier requirements. Choose "Get advice" for those above.'),
+    outdated = el('p', {class: 'errors', role: 'status', hidden: true}, 'This advice is for earlier requirements. Click "Get advice" to update it.'),
     result = el('div', {class: 'advice'});
   let is_searching = false;
   mark_outdated();
@@ -42,7 +42,7 @@ function advise_view(form) {
     show_errors(errors, form.mark());
     await settle();
     const {answer, errors: all, cancelled} = await ask('advice', {values: requirements}, 'Pricing designs');
-    show_errors(errors, cancelled ? [{what: 'The search was cancelled before it had an answer.'}] : form.mark(all));
+    show_errors(errors, cancelled ? [{what: 'The search was cancelled before it finished.'}] : form.mark(all));
     if (!answer) return node.querySelector('form .errors p')?.scrollIntoView({block: 'center'});
     const is_shown = await open_design({text: answer.scenario}, 'advice');
     keep({advice: {...answer, requirements, has_helm: is_shown && kept.shown.without_helm === ''}});
@@ -58,7 +58,7 @@ function advise_view(form) {
     'div',
     null,
     el('h1', null, 'What do you need?'),
-    el('p', {class: 'hint'}, 'nines searches for the cheapest installation that meets your requirements. It needs the cloud and the region, or your data centres and their machines. Other fields may stay empty.'),
+    el('p', {class: 'hint'}, 'nines searches for the cheapest installation that meets your requirements. Choose a cloud and a region, or describe your data centres and machines. All other fields are optional.'),
     el('form', {class: 'requirements', onsubmit: search}, form.node, errors, el('button', {class: 'action main'}, 'Get advice')),
     outdated,
     result,

@@ -1,7 +1,7 @@
 'use strict';
 // The view "Break it": what can fail, and the film of its failure.
 const fault_times = [
-  {text: 'To recovery', value: 0},
+  {text: 'Automatic', value: 0},
   {text: '10 s', value: 10},
   {text: '1 min', value: 60},
   {text: '5 min', value: 300},
@@ -9,17 +9,17 @@ const fault_times = [
 
 // Notes below the groups. Two say why a node can fail far more requests than its broker.
 const fault_kinds = {
-  Incident: 'Part of this scenario, with its own faults and times.',
+  Incident: 'This scenario defines the faults and their timing.',
   Broker: 'Only the process stops. Its connections close, so clients notice at once.',
-  Node: 'The machine goes silent. Its connections stay open until clients give up.',
+  Node: 'The machine stops responding. Its connections stay open until clients time out.',
 };
 
 // Every design has these places, so they also suit two designs.
 const leader_places = [
-  {group: "The leader's", label: 'Broker', on: 'leader'},
-  {group: "The leader's", label: 'Node', on: 'leader/node'},
-  {group: "The leader's", label: 'Zone', on: 'leader/zone'},
-  {group: "The leader's", label: 'Region', on: 'leader/region'},
+  {group: 'Where the leader runs', label: 'Broker', on: 'leader'},
+  {group: 'Where the leader runs', label: 'Node', on: 'leader/node'},
+  {group: 'Where the leader runs', label: 'Zone', on: 'leader/zone'},
+  {group: 'Where the leader runs', label: 'Region', on: 'leader/region'},
   {group: 'Two crashes at once', label: 'The leader and a follower', on: 'leader,follower'},
 ];
 
@@ -33,9 +33,9 @@ function mark_note(place) {
   if (!mark || !/\d/.test(text)) return false;
   const why =
     mark === 'good'
-      ? 'The time to recover also includes client timeouts and the return to normal latency.'
+      ? 'Recovery also waits for client timeouts and normal latency.'
       : `That is for the worst ${level} and a failure of average length. The film simulates only this one failure.`;
-  return el('p', {class: 'hint mark-note'}, tight(`"Design" shows that requests fail for ${text.slice(2)} after a ${level} failure. ${why}`));
+  return el('p', {class: 'hint mark-note'}, tight(`"Design" says that requests fail for ${text.slice(2)} after a ${level} failure. ${why}`));
 }
 
 function break_place(on) {
@@ -90,7 +90,7 @@ function break_view(rival_part) {
     if (wanted === filmed) return;
     filmed = '';
     show_errors(errors);
-    refill(stage, el('p', {class: 'empty'}, chosen() ? 'Simulating the failure…' : 'Choose what fails. The film shows it second by second, under the load of the design.'));
+    refill(stage, el('p', {class: 'empty'}, chosen() ? 'Simulating the failure…' : 'Choose what fails. The film shows the failure second by second, under load.'));
     if (!chosen()) return;
     const asked = {text: kept.shown.text, fault: kept.fault.on, seconds: kept.fault.seconds || undefined, ...pairing},
       result = await ask('film', asked, 'Simulating every command');
@@ -113,7 +113,7 @@ function break_view(rival_part) {
     refill(places, [...new Set(all.map(one => one.group))].map(group => chips(group, all.filter(one => one.group === group).map(chip))));
     mark_choice();
   });
-  const times = chips('For how long', fault_times.map(({text, value}) => el('button', {type: 'button', value, onclick: () => choose({seconds: value})}, text))),
+  const times = chips('Duration of the failure', fault_times.map(({text, value}) => el('button', {type: 'button', value, onclick: () => choose({seconds: value})}, text))),
     sidebar = el('div', {class: 'sidebar'}, rival.node, times, places),
     node = el('div', {class: 'with-sidebar'}, el('div', {class: 'summary'}, title), sidebar, el('div', {class: 'results'}, errors, stage));
   // A film that is out of sight must not go on playing.

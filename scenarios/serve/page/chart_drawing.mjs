@@ -197,7 +197,7 @@ function axes_of(board, {column, paint}, area, across, up) {
     ...across.ticks.map(tick =>
       text_at(across.at(tick), bottom + 14, rate(tick), {...soft, 'text-anchor': 'middle'}),
     ),
-    text_at(right, bottom + 31, `Cost in ${currency}${across.ticks[0] > 0 ? ', not from 0' : ''}`, {
+    text_at(right, bottom + 31, `Cost in ${currency}${across.ticks[0] > 0 ? ' (axis not from 0)' : ''}`, {
       ...soft,
       'text-anchor': 'end',
     }),

@@ -242,7 +242,7 @@ function interactive_picture(design) {
     refill(
       meter,
       quorum_meter(loss),
-      el('span', {class: 'hint'}, place ? 'Click for the film' : 'Point at a place'),
+      el('span', {class: 'hint'}, place ? 'Click to simulate' : 'Hover to preview'),
     );
     refill(story, level && place ? loss_said(place_called(level, place), level, loss) : usual);
   }
@@ -250,10 +250,10 @@ function interactive_picture(design) {
     key = el(
       'p',
       {class: 'hint'},
-      places().partitions.length > 1 && 'Circles are replicas. Filled ones lead. ',
+      places().partitions.length > 1 && 'Circles are replicas. Leaders are filled. ',
       drawing.node.querySelector('.critical') && [
         el('b', {class: 'critical'}, '✗'),
-        ' Its loss stops writes.',
+        ' Losing it stops writes.',
       ],
     );
   preview();

@@ -131,7 +131,7 @@ function compare_view() {
   function sharing_offer() {
     if (new Set(entrants().map(one => one.product)).size > 1) return false;
     const buttons = entrants().map(one => action(title_of(one), () => share(one)));
-    return el('div', {class: 'buttons sharing'}, el('span', null, 'To get a recommendation, give every candidate the load and the requirements of:'), buttons);
+    return el('div', {class: 'buttons sharing'}, el('span', null, 'A recommendation needs the same load and requirements for all candidates. Copy them from:'), buttons);
   }
   /** @param {Compared} compared */
   function show({answer, page, has_same_terms}) {
@@ -169,7 +169,7 @@ function compare_view() {
     refill(result, el('div', {class: 'buttons'}, action('Compare again', update)));
   }
   when('compared', update);
-  const hint = 'These are the designs with a name, the shown one and the pinned one. To add another, name it under "Design", or get advice.';
+  const hint = 'This view compares your named designs, the current design and the pinned one. To add a design, name it under "Design" or get advice.';
   return {
     node: el('div', null, el('h1', null, 'Your candidates'), el('p', {class: 'hint'}, hint), cards, errors, result),
     enter: () => settle().then(update),

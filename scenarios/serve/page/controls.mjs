@@ -86,7 +86,7 @@ function assumed_part() {
     words.textContent = tight(`${all.join(', ') || 'the defaults of the product'}. `);
     if (kept.shown) group.show(controls_named(kept.shown, names));
   });
-  const summary = el('summary', null, el('b', null, 'Assumed: '), words, el('u', null, 'Give your own'));
+  const summary = el('summary', null, el('b', null, 'Assumed: '), words, el('u', null, 'Enter your own values'));
   return el('details', {class: 'assumptions'}, summary, group.node);
 }
 

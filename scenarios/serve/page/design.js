@@ -73,7 +73,7 @@ const folded_notes = (notes, subject, open) =>
 
 function incident_note({breakables}) {
   const first = breakables.find(one => one.group === 'Incident');
-  return first && el('p', {class: 'assumed'}, 'These figures are for an average year. ', action("Play this scenario's incident", () => break_place(first.on), {class: 'link'}));
+  return first && el('p', {class: 'assumed'}, 'These figures are for an average year. ', action("Simulate this scenario's incident", () => break_place(first.on), {class: 'link'}));
 }
 
 function design_title() {
@@ -108,7 +108,7 @@ function design_notes() {
     refill(
       others,
       incident_note(shown),
-      growth && verbatim('p', {class: 'assumed'}, `${growth} This design has the later load.`),
+      growth && verbatim('p', {class: 'assumed'}, `${growth} This design is sized for the later load.`),
       imported && folded_notes(imported.notes.filter(is_new), 'your files as they were imported', changes.length === 0),
       !shown.shows_notes && own,
     );

@@ -56,12 +56,12 @@ function others_part({kind, others}) {
   const item = (/** @type {Edits['others'][number]} */ {words, at}) => el('li', null, verbatim('span', null, words), verbatim('small', null, other_remark(at)));
   if (others.length === 0) return [];
   if (kind === 'other') {
-    const limit = "nines knows the keys of Camunda's Helm values, of Strimzi's resources and of Kafka's properties, but not those of your files.";
-    return [el('p', {class: 'hint'}, `${limit} These are the changes in its own words.`), el('ul', {class: 'others'}, others.map(item))];
+    const limit = "nines can name the exact keys only for Camunda Helm values, Strimzi resources and Kafka properties.";
+    return [el('p', {class: 'hint'}, `${limit} For your files, it describes the changes instead.`), el('ul', {class: 'others'}, others.map(item))];
   }
   return [
     el('h3', null, 'Other changes'),
-    el('p', {class: 'hint'}, 'The design also has these. nines knows no single key of your files for them.'),
+    el('p', {class: 'hint'}, 'These changes do not map to a single key in your files.'),
     el('ul', {class: 'others'}, others.map(item)),
   ];
 }

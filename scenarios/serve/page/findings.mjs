@@ -49,7 +49,7 @@ function finding_row(subject, apply) {
 
 /** @param {Design} design */
 function findings_title({findings, recipe}) {
-  if (findings.length === 0) return recipe.changes.length > 0 ? '✓ No finding is left' : '✓ No findings';
+  if (findings.length === 0) return recipe.changes.length > 0 ? '✓ No findings left' : '✓ No findings';
   return findings.length === 1 ? '1 finding' : `${findings.length} findings, worst first`;
 }
 

@@ -44,7 +44,7 @@ function pinning_part() {
       title: 'Compare later changes with this design',
     }),
     share = action('Use this load for all', async () => show_errors(errors, await share_load()));
-  share.title = 'Gives the pinned design and the named ones the load and the requirements of this one';
+  share.title = 'Applies this load and these requirements to the pinned design and all named designs';
   when('shown', () => show_errors(errors));
   when('compared', () => {
     const at = kept.tried.findIndex(one => one.id === kept.pinned),
@@ -55,7 +55,7 @@ function pinning_part() {
       [lead, rest] = is_pinned
         ? [
             'Pinned for comparison.',
-            'Change a field or choose a similar design below to see what it costs and what it buys.',
+            'Change a field, or click another design in the chart, to see the difference.',
           ]
         : since
           ? [`Compared with ${name}:`, since.trade]

@@ -47,7 +47,7 @@ function follow_address(notice) {
   // After a reload, there is no `event`, and a change that was not answered yet is asked for again.
   function follow(event) {
     const {view, recipe, is_foreign} = read_address(),
-      foreign = {what: 'This link does not contain its design, which came from a file, a text or an advice. Ask for a link from "Take it away", or for the saved file.'};
+      foreign = {what: 'This link does not contain its design. Ask the sender for a link from "Take it away", or for the saved file.'};
     show_errors(notice, is_foreign ? [foreign] : []);
     const is_shown = recipe && kept.shown && !(event && kept.wanted) && recipe_key(recipe) === recipe_key(kept.shown.recipe);
     if (recipe && !is_shown) keep({wanted: {...recipe, origin: 'address'}});

@@ -14,7 +14,7 @@ const kept = {
   previous: null, // The letter of the design that was shown before this one.
   plotted: 1, // The column of the board that the chart shows against the cost.
   drafts: {}, // Texts that are typed and not applied, by the name of their editor.
-  fault: null, // {on, seconds, rival}; 0 seconds stand for "to recovery", and `rival` is an id of `tried`.
+  fault: null, // {on, seconds, rival}; 0 seconds mean "Automatic", and `rival` is an id of `tried`.
   requirements: null, // The form of the advice, by option.
   has_own_requirements: false, // The user has filled in that form, or asked for advice.
   advice: null,

@@ -51,7 +51,7 @@ async function open_files(chosen) {
   if (chosen.length === 0) return;
   if (chosen.some(file => file.size > most_bytes)) return refuse([{what: 'it is too large for a scenario or for saved work'}]);
   const files = await Promise.all(chosen.map(text_of)).catch(() => []);
-  if (files.length === 0) return refuse([{what: 'it cannot be read. Of a folder, choose the files'}]);
+  if (files.length === 0) return refuse([{what: 'it cannot be read. If it is a folder, choose the files inside it'}]);
   if (files.length === 1) return open_text(files[0].text, 'file');
   await settle();
   /** @type {Answered<{text: string, imported: Imported}>} */
@@ -68,12 +68,12 @@ function paste_dialog() {
     dialog.close();
   }
   const editor = text_editor('paste', 'The text of your files', apply),
-    kinds = "Helm values, Kubernetes or Strimzi resources, a Compose file or Kafka's properties. Only the values that bear on the answer are kept.";
+    kinds = "Helm values, Kubernetes or Strimzi resources, a Compose file or Kafka's properties. nines keeps only the values that affect the result.";
   const dialog = el(
     'dialog',
     {'aria-labelledby': 'paste-title'},
     el('h2', {id: 'paste-title'}, "Paste your cluster's files"),
-    el('p', {class: 'hint'}, kinds, ' Scenarios, requirements and links of nines work too.'),
+    el('p', {class: 'hint'}, kinds, ' You can also paste a nines scenario, requirements or a link.'),
     editor.node,
     el('div', {class: 'buttons'}, action('Open', apply, {class: 'action main'}), action('Close', () => dialog.close())),
   );

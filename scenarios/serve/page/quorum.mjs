@@ -112,7 +112,7 @@ function layout_said(title_of, marks) {
       {mark, text} = marks[level],
       caveat = mark === null || mark === 'good' ? '' : ` But requests fail for ${tight(text.slice(2))}.`;
     const margin = `${whose} keeps at least ${replicas_left(loss)}, and needs ${loss.needed}.`;
-    return `The quorum survives any one ${level}. ${margin}${caveat}`;
+    return `The quorum survives the loss of any ${level}. ${margin}${caveat}`;
   }
   if (places().brokers.length === 1)
     return 'There is only one broker, so the cluster stops whenever it fails.';

@@ -60,6 +60,6 @@ function details_part() {
     whole_bill.hidden = !bill.firstChild;
   });
   when('explained', explained => refill(explanation, lines(explained.answer.lines)));
-  const parts = [folded('All causes and weak points', causes, explanation), whole_bill, folded('All components', components), folded('The answer in words', answer)];
+  const parts = [folded('All causes and weak points', causes, explanation), whole_bill, folded('All components', components), folded('The results as text', answer)];
   return el('div', {class: 'in-detail'}, el('h2', null, 'Details'), parts);
 }

@@ -104,7 +104,7 @@ function requirements_form() {
   /** @type {(field: Field) => boolean} */
   const is_folded = field => field.group.startsWith('more');
   const [main, more] = [false, true].map(folded => form_of('advice', setup.advice_fields.filter(one => is_folded(one) === folded), 'shown', () => {})),
-    take_over = action('Take product, place, load and target from the shown design', () => change_requirements(kept.shown?.requirements ?? {}), {class: 'link'}),
+    take_over = action('Copy the product, location, load and target from the current design', () => change_requirements(kept.shown?.requirements ?? {}), {class: 'link'}),
     summary = el('summary'),
     fold = el('details', null, summary, more.node);
   function show() {

@@ -1,7 +1,7 @@
 'use strict';
 // Carries requests to the server of `nines serve`.
 const token = take_token(),
-  link_words = 'It opens this design for others who have nines.';
+  link_words = 'Anyone who runs nines can open this design with the link.';
 
 // Moves the token from the address, which people share, into the storage of this tab. After a reload, ../token_page/token.js finds it there.
 function take_token() {

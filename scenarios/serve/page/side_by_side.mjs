@@ -29,7 +29,7 @@ function film_offer(designs, title_of) {
     .flatMap((one, i) => designs.slice(i + 1).map(other => [one, other]))
     .filter(pair => designs.length <= 3 || pair.some(one => one.id === kept.shown?.id));
   const buttons = pairs.map(([one, other]) =>
-    verbatim('button', {type: 'button', class: 'action', onclick: () => play_pair(one, other)}, `Play ${title_of(one)} and ${title_of(other)}`),
+    verbatim('button', {type: 'button', class: 'action', onclick: () => play_pair(one, other)}, `Simulate ${title_of(one)} and ${title_of(other)}`),
   );
   return pairs.length > 0 && el('div', {class: 'buttons film-offer'}, el('span', null, 'Watch the same failure side by side:'), buttons);
 }

@@ -34,19 +34,19 @@ function start_view({paste, choose}) {
     'div',
     {class: 'welcome'},
     el('h1', null, 'How available is your cluster, and what does it cost?'),
-    el('p', null, 'nines calculates what failures of machines, zones and regions do to Camunda, Kafka, etcd and similar clusters. It never connects to yours.'),
+    el('p', null, 'nines estimates how machine, zone and region failures affect Camunda, Kafka, etcd and similar clusters. It never connects to your cluster.'),
     el(
       'ul',
       {class: 'offers'},
       offer(
         'Plan a new cluster',
-        'Give your load and your targets. nines searches for the cheapest design that meets them, and writes a decision paper.',
+        'Enter your load and targets. nines searches for the cheapest design that meets them and writes a decision paper.',
         action('In a cloud', plan('cloud')),
-        action('In own data centres', plan('own')),
+        action('On-premises', plan('own')),
       ),
       offer(
         'Check an existing one',
-        'Give its Helm values, manifests or configuration, or drop them here. You see what it survives, and what to change.',
+        'Paste or drop its Helm values, manifests or configuration files to see which failures it survives and what to change.',
         action('Paste…', paste),
         action('Choose files…', choose),
       ),
@@ -56,10 +56,10 @@ function start_view({paste, choose}) {
         action('Camunda', show(setup.usual_example)),
         action('Kafka', show('kafka-three-zones')),
         action('etcd', show('etcd-three-zones')),
-        action('Own servers', show('camunda-bare-metal')),
+        action('Bare metal', show('camunda-bare-metal')),
       ),
     ),
-    el('p', {class: 'hint'}, '"Save all" puts your requirements and designs into one file, and "Open…" continues from it.'),
+    el('p', {class: 'hint'}, '"Save all" writes your requirements and designs to one file. Use "Open…" to continue from that file.'),
   );
   return {node, enter() {}};
 }
@@ -73,7 +73,7 @@ async function start_page() {
   setup = answer;
   recall(setup.key);
   const notice = Object.assign(error_box(), {id: 'notice'}),
-    forgetful = el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'The browser does not store this page, so a reload loses what you have not saved.'),
+    forgetful = el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'Browser storage is unavailable, so you will lose unsaved work if you reload.'),
     ways = openers();
   main.append(forgetful, notice, ...ways.nodes);
   files.append(action('Open…', ways.choose), action('Save all', save_work));

@@ -7,7 +7,7 @@
  * @param {() => void} apply
  */
 function step_parts({what, changes, gains, price, doubt}, apply) {
-  const changed = changes.map((one, i) => verbatim('span', null, tight(one) + (i + 1 < changes.length ? ', ' : '')));
+  const changed = changes.map((one, i) => verbatim('span', null, tight(one).replace(' → ', '\u00a0→\u00a0') + (i + 1 < changes.length ? ', ' : '')));
   return [
     el('span', {class: 'what'}, el('b', null, tight(capital(what))), el('span', {class: 'changes'}, changed)),
     el('span', {class: 'effect'}, el('b', null, tight(capital(gains.join(', ')))), el('span', null, tight(capital(price))), el('span', null, doubt)),
@@ -37,7 +37,7 @@ function steps_part() {
       return refill(body, show_errors(error_box(), errors), el('p', {class: 'searching'}, 'The search was stopped.', action('Search again', keeping_focus(search_again))));
     const items = answer.steps.map(step => el('li', null, step_parts(step, keeping_focus(() => kept.wanted || change_design(step.change.field, step.change.value))))),
       rest = items.splice(first_steps),
-      lack = answer.lacks_remedy ? 'No change that was tried is sure to remove the ✗. ' : items.length === 0 && 'No change that was tried gains enough. ';
+      lack = answer.lacks_remedy ? 'None of the changes tried is certain to remove the ✗. ' : items.length === 0 && 'None of the changes tried helps enough. ';
     refill(
       body,
       lack && el('p', {class: 'hint'}, lack, action('Get advice on other designs', () => open_view('advise', 'with focus'), {class: 'link'})),

@@ -37,15 +37,15 @@ function take_view(edits) {
     {class: 'offers'},
     offer('Scenario', 'The design as a file for nines, to keep in git and to check in CI.', action('Save the scenario', saver(setup.file, 'text/yaml'), {class: 'action main'})),
     offer('Helm values', helm_words, helm),
-    offer('Page', 'The answer with its causes and its bill, as one file that opens offline.', action('Save the page', saver('report.html', 'text/html', 'page'))),
-    offer('Decision paper', 'This design and your other candidates, for those who decide.', action('Go to the paper', () => open_view('compare', 'with focus'))),
+    offer('Page', 'The results, the causes of downtime and the bill, in one file that opens offline.', action('Save the page', saver('report.html', 'text/html', 'page'))),
+    offer('Decision paper', 'This design and your other candidates, summarised for decision makers.', action('Go to the paper', () => open_view('compare', 'with focus'))),
     offer('Link', ...link_offer()),
   );
 
   const apply = () => open_design({text: editor.text()}, 'editor'),
     state = el('span', {class: 'hint'}),
     editor = text_editor('editor', 'The text of the scenario', apply, has_draft => {
-      state.textContent = has_draft ? 'Your edits are not applied yet, and the files above lack them.' : '';
+      state.textContent = has_draft ? 'Your edits are not applied yet, so the files above do not include them.' : '';
     }),
     figures = el('p', {class: 'figures', 'aria-live': 'polite'});
   when('shown', () => {
@@ -55,7 +55,7 @@ function take_view(edits) {
     helm_words.textContent = helm.disabled ? "Only for designs that Camunda's Helm chart can install." : "For Camunda's Helm chart. Follow the first lines of the file.";
     helm.title = shown.without_helm;
     refill(command, command_box('Command for these figures', shown.command));
-    files.textContent = shown.files.length > 0 ? `Save the scenario next to your own, because it names ${listed(shown.files)}.` : '';
+    files.textContent = shown.files.length > 0 ? `Save the scenario next to your original file, because it refers to ${listed(shown.files)}.` : '';
     refill(figures, shown.tiles.map(({label, figure}) => el('span', null, `${label} `, el('b', null, tight(figure)))));
     show_errors(errors);
     editor.base(shown.text);
@@ -69,11 +69,11 @@ function take_view(edits) {
     edits.node,
     offers,
     errors,
-    el('h2', null, 'The command that gives the same figures'),
+    el('h2', null, 'Reproduce these figures on the command line'),
     files,
     command,
     el('h2', null, 'The text of the scenario'),
-    el('p', {class: 'hint'}, "A changed field writes it anew, without its comments. 'More settings' under 'Design' finds and explains every key."),
+    el('p', {class: 'hint'}, "Changing a field rewrites this text and drops its comments. To look up a key, use 'More settings' under 'Design'."),
     editor.node,
     el('div', {class: 'buttons'}, action('Apply', apply, {class: 'action main', title: 'Ctrl+Enter'}), action('Discard edits', editor.discard), state),
     verbatim('p', {class: 'hint'}, `Calculated by nines ${setup.version}.`),

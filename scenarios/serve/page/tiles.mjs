@@ -35,24 +35,24 @@ function words_of_tile({tiles, overview: {board, ratings}}, index) {
     return {...tile, figure, note: [...rest, tile.note].join(' ')};
   }
   if (row === 'cost')
-    return {...tile, label: `${tile.label} a month`, note: tile.note.replace(/^a month,? ?/, '')};
+    return {...tile, label: `${tile.label} per month`, note: tile.note.replace(/^a month,? ?/, '')};
   if (row === 'availability') {
     // Of several clusters, the scorecard has the availability of all together, and the board the worst one.
     if (found.clusters.length > 1)
       return {
-        label: 'Downtime a year',
+        label: 'Downtime per year',
         figure: `${text} min`,
         note: `in the worst cluster. ${tile.label}: ${tile.figure}`,
       };
     const {band_low, band_high} = board.rows[0].metrics[board.columns[1].metric],
       range =
         is_number(band_low) && is_number(band_high)
-          ? `; range ${rounded(band_low)} to ${rounded(band_high)} min`
+          ? ` (range ${rounded(band_low)} to ${rounded(band_high)} min)`
           : '';
-    return {label: 'Downtime a year', figure: `${text} min`, note: tile.figure + range};
+    return {label: 'Downtime per year', figure: `${text} min`, note: tile.figure + range};
   }
   if (row !== 'quorum_loss' || board.columns[2].metric !== 'quorum_loss.infrastructure') return tile;
-  const note = `from infrastructure; ${tile.figure} with operator errors and bugs`;
+  const note = `from infrastructure (${tile.figure} with operator errors and bugs)`;
   return {...tile, figure: value === 0 ? text : `once in ${text}`, note};
 }
 

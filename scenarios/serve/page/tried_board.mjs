@@ -78,10 +78,10 @@ function tried_part() {
         'div',
         null,
         el('h2', null, 'What each design gives for its price'),
-        el('p', {class: 'hint'}, 'The sentences compare each design with the shown one.'),
+        el('p', {class: 'hint'}, 'Each design is compared with the current one.'),
       ),
       action('Forget the others', forget, {
-        title: 'Keeps the shown design, the pinned one, and those with a name',
+        title: 'Keeps the current design, the pinned one and all named designs',
       }),
     ),
     body,

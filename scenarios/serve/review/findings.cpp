@@ -25,13 +25,13 @@ using Subjects = std::initializer_list<std::string_view>;
 
 const char* title_of_alarm(Alarm::Kind kind) {
   switch (kind) {
-    case Alarm::Kind::cannot_work: return "It cannot work as it is described";
-    case Alarm::Kind::unsupported: return "Its vendor does not support this design";
-    case Alarm::Kind::too_small: return "It is too small for its load";
-    case Alarm::Kind::often_overloaded: return "It is often overloaded";
-    case Alarm::Kind::unstable: return "Its leaders change without any failure";
+    case Alarm::Kind::cannot_work: return "The cluster cannot work as described";
+    case Alarm::Kind::unsupported: return "The vendor does not support this design";
+    case Alarm::Kind::too_small: return "The cluster is too small for its load";
+    case Alarm::Kind::often_overloaded: return "The cluster is often overloaded";
+    case Alarm::Kind::unstable: return "Leaders change without any failure";
     case Alarm::Kind::conditional: return "An assumption decides whether it works";
-    case Alarm::Kind::self_defeating: return "A setting weakens its replicas";
+    case Alarm::Kind::self_defeating: return "A setting undermines replication";
     default: return "The figures are uncertain";
   }
 }
@@ -111,13 +111,12 @@ class Reviewer {
   }
 
   std::string why_no_machine() const {
-    if (cluster_.replication == 1)
-      return "It keeps only one copy of its data, so a lost disk also loses them.";
+    if (cluster_.replication == 1) return "There is only one copy of the data, so a disk failure loses it.";
     if (survived_machines(design_.world(), 0).shares_machines)
       return "Several replicas of the same data share a machine.";
-    if (product_of(cluster_).in_sync) return "The controllers lose their quorum with one machine.";
+    if (product_of(cluster_).in_sync) return "The controllers lose their quorum if one machine fails.";
     if (cluster_.replication == 2)
-      return "With 2 replicas, both must run, so every restart costs the quorum.";
+      return "With 2 replicas, both must be up, so every restart loses the quorum.";
     return "Its quorum needs every voter.";
   }
 
@@ -139,7 +138,7 @@ class Reviewer {
                                     ? "the cluster"
                                     : fmt::format("{} of {}", partitions_stopped_by_a_zone(design_),
                                                   placed_.words.partitions(placed_.partitions));
-    return fmt::format("The worst {} stops {}.", zone_, stopped) +
+    return fmt::format("Losing the worst {} stops {}.", zone_, stopped) +
            (cluster_.spread != Spread::node
                 ? ""
                 : placed_.words.say(" Nothing spreads the {broker}s, so nines assumes the worst layout."));
@@ -149,7 +148,7 @@ class Reviewer {
     Finding finding{"zone", Finding::Harm::outage, failed_s({LossKind::zone, LossKind::zone_destroyed})};
     finding.title = placed_.zones >= 3
                         ? fmt::format("It uses {} {}s, but the loss of one can stop it", placed_.zones, zone_)
-                        : fmt::format("The loss of a {} stops it", zone_);
+                        : fmt::format("Losing a {} stops the cluster", zone_);
     finding.keys = {"zones", "replicas", "brokers", cluster_.path + ".spread"};
     take_alarms(finding, {"two_racks", "no_racks", "controllers", "unpinned_replicas", "unpinned_brokers"});
     if (finding.sentences.empty()) finding.sentences.push_back(why_no_zone());
@@ -180,7 +179,7 @@ class Reviewer {
     if (!analysis::verdict_of({}, {alarm}).obstacles.empty()) finding.harm = Finding::Harm::obstacle;
     if (about == "lifetime") {
       finding.harm = Finding::Harm::lost_data;
-      finding.title = "Its data do not outlive its pods";
+      finding.title = "Data is lost when a pod is replaced";
     }
     add_keys(finding, alarm);
     add(std::move(finding), fix_for_alarm(variants_, alarm, source_.catalogs()));

@@ -101,7 +101,7 @@ void add_in_sync_steps(const Cluster& cluster, Steps& steps) {
   }
   of_topics.what =
       "let " + (names.size() == 1 ? "the topic " + names.front() : fmt::format("{} topics", names.size())) +
-      " spare a replica";
+      " tolerate a failed replica";
   if (!names.empty()) steps.push_back(std::move(of_topics));
 }
 
@@ -237,10 +237,10 @@ std::optional<Improvement> fix_for_backups(const Variants& variants) {
 
 std::optional<Improvement> fix_for_storage(const Variants& variants) {
   const Cluster& cluster = variants.base().scenario().clusters.front();
-  return smallest_fix(
-      variants,
-      {{"run it on 3 nodes", {cluster_setting(cluster, "components.secondaryStorage.replicas", "3")}}},
-      [](const Evaluation& design) { return lone_storage(design) == nullptr; });
+  return smallest_fix(variants,
+                      {{"run the storage on 3 nodes",
+                        {cluster_setting(cluster, "components.secondaryStorage.replicas", "3")}}},
+                      [](const Evaluation& design) { return lone_storage(design) == nullptr; });
 }
 
 std::optional<Improvement> fix_for_alarm(const Variants& variants, const analysis::Alarm& alarm,
@@ -251,7 +251,7 @@ std::optional<Improvement> fix_for_alarm(const Variants& variants, const analysi
   std::vector<Improvement> tried = proposals_for(base.scenario(), base.world(), 0, catalogs);
   if (const auto offsets = std::ranges::find_if(cluster.topics, &Topic::holds_offsets);
       offsets != cluster.topics.end())
-    tried.push_back({"let the topic of offsets spare a replica", topic_settings(cluster, *offsets)});
+    tried.push_back({"let the offsets topic tolerate a failed replica", topic_settings(cluster, *offsets)});
   if (product_of(cluster).in_sync)
     tried.push_back({"let Linux size the socket buffers",
                      {cluster_setting(cluster, "inSync.receiveBuffer", "0B"),

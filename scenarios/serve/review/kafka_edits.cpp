@@ -164,7 +164,7 @@ class KafkaEdits {
     if (is_.partitions < was_.partitions)
       return list_.explain(path, "Kafka cannot remove partitions. Only new topics can have fewer.");
     if (topics_.size() != 1)
-      return list_.explain(path, "This is the sum over all topics. Choose which of them grow.");
+      return list_.explain(path, "This is the sum over all topics. Choose which topics get more partitions.");
     list_.edit(*list_.key_for(kafka_role::partitions, topics_.front()), std::to_string(is_.partitions),
                "Keys then map to other partitions.");
     list_.covered.insert(path);
@@ -242,7 +242,7 @@ class KafkaEdits {
     const std::vector<OwnKey> combined = keys_with(kafka_role::combined);
     if (pools.empty() && combined.size() == 1 && is_.controllers == is_.brokers) {
       list_.edit(combined.front(), std::to_string(is_.brokers),
-                 "Strimzi cannot change the controllers of a running cluster, so this needs a new one.");
+                 "Strimzi cannot change the controllers of a running cluster, so this needs a new cluster.");
       list_.covered.insert({path, "cluster.controllers.count"});
       return;
     }

@@ -100,7 +100,7 @@ function make_controls() {
   make_legend();
   const hints = keys.map(([, shown, does]) => el('span', null, el('kbd', null, shown), ' ' + does));
   by_id('list').append(
-    el('div', {class: 'keys'}, hints, el('span', null, 'On the time line, the wheel or two fingers zoom.')),
+    el('div', {class: 'keys'}, hints, el('span', null, 'Scroll or pinch on the timeline to zoom.')),
     el('div', {class: 'columns'}, reels.map(event_list)),
   );
 }

@@ -150,4 +150,4 @@ function clock_text(time, digits = 0) {
 /** @type {(words: string) => string} "broker 0" and "5 s" stay on one line. */
 const unbroken = words => words.replace(/(?<=[a-z]) (?=\d+\b(?![.,]\d| of| %| (ms|s|min|h|days)\b))|(?<=\d) (?=(ms|s|min|h|days)\b|%)/g, '\u00a0');
 
-export {SECOND, after, clock_text, film_length, is_pair, reels, unbroken};
+export {SECOND, after, clock_text, film_length, is_pair, read_log, reels, unbroken};

@@ -20,7 +20,7 @@ function titles() {
   const [{log, say}] = reels,
     names = reels.map(one => one.log.scenario).join(' and '),
     title = has_one_title ? fault_title(reels[0]) : 'The same fault hits two designs';
-  const subtitle = is_pair ? 'Two designs on one clock, simulated by nines' : `${log.scenario}: ${say(log.subtitle)}`;
+  const subtitle = is_pair ? 'Two designs side by side, simulated by nines' : `${log.scenario}: ${say(log.subtitle)}`;
   return {title, subtitle, window: `${names}: ${title}`};
 }
 
@@ -58,7 +58,7 @@ function result_card(reel) {
 function notes() {
   const general = data.notes ?? ['This is a single simulation run. The times vary from one failure to the next.'],
     outlasts_outage = reels.some(({log: {result}}) => result.stopped.value && (result.recovery.value ?? 0) > result.stopped.value + 1),
-    recovery = 'The time to recover exceeds the outage because it lasts until errors, including late client timeouts, and latency are back to normal.';
+    recovery = 'Recovery takes longer than the outage, because it also waits for the last client timeouts and for normal latency.';
   return outlasts_outage ? [recovery, ...general] : general;
 }
 
