@@ -44,7 +44,7 @@ async function visit(browser, downloads) {
 
   await view_tab(page, 'Break it').click();
   await page.locator('#break').getByRole('button', {name: 'Zone b'}).click();
-  await page.frameLocator('#break iframe').locator('#what', {hasText: 'Zone b'}).waitFor();
+  await page.frameLocator('#break iframe').locator('.what', {hasText: 'Zone b'}).waitFor();
   await shows(page, '#break .verdict', /zone .*b is lost/);
 
   await view_tab(page, 'Advise').click();

@@ -55,7 +55,7 @@ async function check_saved_scenario(page, user) {
     figures = await tiles(page),
     further = await page.locator('.further > div').evaluateAll(all => all.map(tile => `${tile.querySelector('dt').firstChild.data} ${tile.querySelector('.value').textContent}`)),
     [availability] = (await texts(page, '[data-row=availability]'))[0].match(/[\d.]+ %(?= \(range)/),
-    [, quorum_losses] = (await texts(page, '[data-row=quorum_loss]'))[0].match(/; (.*) with operator errors/),
+    [, quorum_losses] = (await texts(page, '[data-row=quorum_loss]'))[0].match(/infrastructure \((.*) with operator errors/),
     main = [`Cost ${figures[0]}`, `Availability ${availability}: ${figures[1]}`, `Quorum loss ${quorum_losses}`, `Throughput ${figures[3]}`],
     lines = await page.locator('.whole-answer li').evaluateAll(all => all.map(line => [...line.children].map(part => part.textContent).join(' ')));
   const losses = await loss_rows(page);

@@ -110,7 +110,7 @@ async function own_against_advice(page, user) {
   await user.fill('#advise', {'Budget a month': '2500EUR', 'Data must stay in': 'eu'});
   await user.press('Get advice');
   await paper_of(page, 'advise');
-  await shows(page, '.tiles .note', /0\.694 needed/);
+  await shows(page, '.tiles .note', /^the load is 0\.694$/);
   await shows(page, '.tiles .change', /^[\d,]+ EUR more/);
   await user.press('Compare with my designs');
   await paper_of(page, 'compare');
