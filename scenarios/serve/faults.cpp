@@ -88,6 +88,7 @@ Result<Played> played_to_recovery(const Scenario& scenario, Incident incident) {
 }
 
 Result<Incident> incident_of_place(const Source& source, const Breakable& place, Duration lasts) {
+  if (lasts < 1s || lasts > longest_fault) return fail(Place{}, "a fault must last between a second and an hour");
   const Duration length = std::max<Duration>(3min, lasts + 2min);
   Errors warnings;
   auto incident = incident_of({.mode = place.effect, .on = place.on, .lasts = lasts}, length, source.scenario(), source.catalogs(), warnings);
@@ -155,7 +156,8 @@ Result<std::pair<Breakable, Duration>> shared_place(const NamedSource& one, cons
   const std::vector<Breakable> all = filmable_places(one.source->scenario(), design.world());
   const auto found = std::ranges::find(all, on, &Breakable::on);
   if (found == all.end())
-    return fail(Place{}, fmt::format("both designs must get the same fault, and \"{}\" does not have '{}'. Choose a place of the leader", one.name, on));
+    return fail(Place{},
+                fmt::format("both designs must get the same fault, and \"{}\" does not have '{}'. Choose an option under \"Where the leader runs\"", one.name, on));
   // Clients may need the time to leave a silent node, whatever place it is in.
   return std::pair{*found, std::max<Duration>({2min, time_to_recover(design, found->kind), time_to_recover(design, analysis::LossKind::node)})};
 }
@@ -178,7 +180,6 @@ Result<SharedFault> shared_fault(const std::array<NamedSource, 2>& designs, cons
     fault.place = place->first;
     fault.lasts = lasts.value_or(std::max(fault.lasts, place->second));
   }
-  if (fault.lasts < 1s || fault.lasts > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
   for (std::size_t i = 0; i < designs.size(); ++i) {
     const std::vector<Incident>& own = designs[i].source->scenario().incidents;
     auto incident = fault.is_scripted() ? Result<Incident>(*std::ranges::find(own, on, incident_key))
@@ -225,7 +226,6 @@ Result<Breakage> breakage_of(const Source& source, const std::string& on, std::o
     if (on == incident_key(own)) return own_breakage(scenario, own);
 
   Duration fault = lasts ? *lasts : time_to_recover(design, chosen->kind);
-  if (fault < 1s || fault > longest_fault) return fail(Place{}, "a fault lasts from a second to an hour");
   auto played = played_fault(source, *chosen, fault);
   const auto outage_at_end = [&] { return outage_at(*played, scenario.clusters.front(), Instant{} + first_fault_of(played->incident) + fault); };
   // The scorecard has the worst place of a kind. At this one, clients may only need the time to leave a silent node.

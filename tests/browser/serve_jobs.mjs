@@ -31,7 +31,7 @@ async function ends_well(page, {tab}, headline) {
 }
 
 async function two_data_centres(page, user) {
-  await user.press('In own data centres');
+  await user.press('On-premises');
   await user.press('Get advice');
   await shows(page, '#advice-sites-about', /Name your data centres/);
   await user.fill('#advise', {
@@ -110,7 +110,7 @@ async function own_against_advice(page, user) {
   await user.fill('#advise', {'Budget a month': '2500EUR', 'Data must stay in': 'eu'});
   await user.press('Get advice');
   await paper_of(page, 'advise');
-  await shows(page, '.tiles .note', /0\.694 needed/);
+  await shows(page, '.tiles .note', /^the load is 0\.694$/);
   await shows(page, '.tiles .change', /^[\d,]+ EUR more/);
   await user.press('Compare with my designs');
   await paper_of(page, 'compare');

@@ -1,5 +1,5 @@
 // The picture of the shown cluster with the board's marks. Pointing at a place shows what its loss leaves.
-import {layout_said, loss_of, loss_said, places, places_at, worst_place} from './quorum.mjs';
+import {layout_said, levels, loss_of, loss_said, places, places_at, worst_place} from './quorum.mjs';
 
 /**
  * @typedef {import('./quorum.mjs').Level} Level
@@ -213,8 +213,6 @@ function quorum_meter({up, size, needed, stopped}) {
 
 /** @type {(board: Board, preview?: Preview) => HTMLElement} */
 function failure_marks({failures, rows: [row]}, preview) {
-  /** @type {Level[]} */
-  const levels = ['node', 'zone', 'region'];
   const items = levels.map((level, i) => {
     if (preview && level === 'zone' && has_only_sites()) return false;
     const content = [el('span', null, `${capital(failures[i])} fails`), ' ', board_chip(row.marks[level])];
@@ -225,7 +223,12 @@ function failure_marks({failures, rows: [row]}, preview) {
       el('button', {type: 'button', ...pointing_at(preview, level, worst_place(level))}, content),
     );
   });
-  return el('ul', {class: 'board marks', 'aria-label': 'For how long requests fail'}, items);
+  return el(
+    'div',
+    null,
+    el('p', {class: 'hint', id: 'marks-title'}, 'How long requests fail'),
+    el('ul', {class: 'board marks', 'aria-labelledby': 'marks-title'}, items),
+  );
 }
 
 /** @param {Design} design */
@@ -239,7 +242,7 @@ function interactive_picture(design) {
     refill(
       meter,
       quorum_meter(loss),
-      el('span', {class: 'hint'}, place ? 'Click for the film' : 'Point at a place'),
+      el('span', {class: 'hint'}, place ? 'Click to simulate' : 'Hover to preview'),
     );
     refill(story, level && place ? loss_said(place_called(level, place), level, loss) : usual);
   }
@@ -247,10 +250,10 @@ function interactive_picture(design) {
     key = el(
       'p',
       {class: 'hint'},
-      places().partitions.length > 1 && 'Circles are replicas. Filled ones lead. ',
+      places().partitions.length > 1 && 'Circles are replicas. Leaders are filled. ',
       drawing.node.querySelector('.critical') && [
         el('b', {class: 'critical'}, '✗'),
-        ' Its loss stops writes.',
+        ' Losing it stops writes.',
       ],
     );
   preview();

@@ -12,6 +12,9 @@
  * @property {number} needed
  */
 
+/** @type {Level[]} The order is that of a board's `failures`. */
+const levels = ['node', 'zone', 'region'];
+
 /** @returns {Places} */
 const places = () => cluster.places;
 
@@ -109,7 +112,7 @@ function layout_said(title_of, marks) {
       {mark, text} = marks[level],
       caveat = mark === null || mark === 'good' ? '' : ` But requests fail for ${tight(text.slice(2))}.`;
     const margin = `${whose} keeps at least ${replicas_left(loss)}, and needs ${loss.needed}.`;
-    return `The quorum survives any one ${level}. ${margin}${caveat}`;
+    return `The quorum survives the loss of any ${level}. ${margin}${caveat}`;
   }
   if (places().brokers.length === 1)
     return 'There is only one broker, so the cluster stops whenever it fails.';
@@ -122,4 +125,4 @@ function layout_said(title_of, marks) {
   return loss_said(title_of(level, place), level, loss) + lesson;
 }
 
-export {layout_said, loss_of, loss_said, places, places_at, worst_place};
+export {layout_said, levels, loss_of, loss_said, places, places_at, worst_place};

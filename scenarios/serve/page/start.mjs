@@ -7,7 +7,7 @@ import {follow_corrections} from './corrections.mjs';
 import {chart_part} from './cost_chart.mjs';
 import {save_work} from './document.mjs';
 import {edits_part} from './edits.mjs';
-import {show_findings_in} from './findings.mjs';
+import {findings_part} from './findings.mjs';
 import {pinning_part, verdict_part} from './heading.mjs';
 import {openers} from './opening.mjs';
 import {change_requirements, requirements_form} from './requirements.mjs';
@@ -34,19 +34,19 @@ function start_view({paste, choose}) {
     'div',
     {class: 'welcome'},
     el('h1', null, 'How available is your cluster, and what does it cost?'),
-    el('p', null, 'nines calculates what failures of machines, zones and regions do to Camunda, Kafka, etcd and similar clusters. It never connects to yours.'),
+    el('p', null, 'nines estimates how machine, zone and region failures affect Camunda, Kafka, etcd and similar clusters. It never connects to your cluster.'),
     el(
       'ul',
       {class: 'offers'},
       offer(
         'Plan a new cluster',
-        'Give your load and your targets. nines searches for the cheapest design that meets them, and writes a decision paper.',
+        'Enter your load and targets. nines searches for the cheapest design that meets them and writes a decision paper.',
         action('In a cloud', plan('cloud')),
-        action('In own data centres', plan('own')),
+        action('On-premises', plan('own')),
       ),
       offer(
         'Check an existing one',
-        'Give its Helm values, manifests or configuration, or drop them here. You see what it survives, and what to change.',
+        'Paste or drop its Helm values, manifests or configuration files to see which failures it survives and what to change.',
         action('Paste…', paste),
         action('Choose files…', choose),
       ),
@@ -56,10 +56,10 @@ function start_view({paste, choose}) {
         action('Camunda', show(setup.usual_example)),
         action('Kafka', show('kafka-three-zones')),
         action('etcd', show('etcd-three-zones')),
-        action('Own servers', show('camunda-bare-metal')),
+        action('Bare metal', show('camunda-bare-metal')),
       ),
     ),
-    el('p', {class: 'hint'}, '"Save all" puts your requirements and designs into one file, and "Open…" continues from it.'),
+    el('p', {class: 'hint'}, '"Save all" writes your requirements and designs to one file. Use "Open…" to continue from that file.'),
   );
   return {node, enter() {}};
 }
@@ -73,19 +73,18 @@ async function start_page() {
   setup = answer;
   recall(setup.key);
   const notice = Object.assign(error_box(), {id: 'notice'}),
-    forgetful = el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'The browser does not store this page, so a reload loses what you have not saved.'),
+    forgetful = el('p', {id: 'forgetful', class: 'errors', hidden: true}, 'Browser storage is unavailable, so you will lose unsaved work if you reload.'),
     ways = openers();
   main.append(forgetful, notice, ...ways.nodes);
   files.append(action('Open…', ways.choose), action('Save all', save_work));
   const parts = {name: shown_name_field(), deciding: deciding_part(), assumed: assumed_part(), settings: settings_part(), paste: ways.paste};
   const overview = {verdict: verdict_part(), tiles: tiles_part(), pinning: pinning_part(), picture: picture_part(), chart: chart_part()};
   add_view('start', 'Start', start_view(ways));
-  add_view('design', 'Design', design_view({...parts, ...overview, tried: tried_part(), survey_soon}));
+  add_view('design', 'Design', design_view({...parts, ...overview, findings: findings_part(), tried: tried_part(), survey_soon}));
   add_view('break', 'Break it', break_view(rival_part.bind(null, title_of)));
   add_view('advise', 'Advise', advise_view(requirements_form()));
   add_view('compare', 'Compare', compare_view());
   add_view('take', 'Take it away', take_view(edits_part()));
-  show_findings_in(/** @type {HTMLElement} */ (document.getElementById('findings')));
   follow_corrections();
   if (kept.shown) show_design();
   follow_address(notice);

@@ -164,7 +164,7 @@ class KafkaEdits {
     if (is_.partitions < was_.partitions)
       return list_.explain(path, "Kafka cannot remove partitions. Only new topics can have fewer.");
     if (topics_.size() != 1)
-      return list_.explain(path, "This is the sum over all topics. Choose which of them grow.");
+      return list_.explain(path, "This is the sum over all topics. Choose which topics get more partitions.");
     list_.edit(*list_.key_for(kafka_role::partitions, topics_.front()), std::to_string(is_.partitions),
                "Keys then map to other partitions.");
     list_.covered.insert(path);
@@ -242,7 +242,7 @@ class KafkaEdits {
     const std::vector<OwnKey> combined = keys_with(kafka_role::combined);
     if (pools.empty() && combined.size() == 1 && is_.controllers == is_.brokers) {
       list_.edit(combined.front(), std::to_string(is_.brokers),
-                 "Strimzi cannot change the controllers of a running cluster, so this needs a new one.");
+                 "Strimzi cannot change the controllers of a running cluster, so this needs a new cluster.");
       list_.covered.insert({path, "cluster.controllers.count"});
       return;
     }
@@ -274,10 +274,7 @@ class KafkaEdits {
 
   void add_spread() {
     const std::string path = "cluster.spread";
-    const auto is_spread = [](const Cluster& one) {
-      return one.spread == Spread::zone || one.spread == Spread::scheduler;
-    };
-    if (is_spread(was_) || !is_spread(is_)) return;
+    if (is_spread_over_zones(was_) || !is_spread_over_zones(is_)) return;
     if (is_.spread == Spread::zone && needs_pinned_brokers(is_, places_of(list_.after.topology)))
       return list_.explain(
           path,

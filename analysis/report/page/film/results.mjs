@@ -20,7 +20,7 @@ function titles() {
   const [{log, say}] = reels,
     names = reels.map(one => one.log.scenario).join(' and '),
     title = has_one_title ? fault_title(reels[0]) : 'The same fault hits two designs';
-  const subtitle = is_pair ? 'Two designs on one clock, simulated by nines' : `${log.scenario}: ${say(log.subtitle)}`;
+  const subtitle = is_pair ? 'Two designs side by side, simulated by nines' : `${log.scenario}: ${say(log.subtitle)}`;
   return {title, subtitle, window: `${names}: ${title}`};
 }
 
@@ -54,6 +54,14 @@ function result_card(reel) {
   );
 }
 
+/** @returns {string[]} The sentences on how to read the figures. */
+function notes() {
+  const general = data.notes ?? ['This is a single simulation run. The times vary from one failure to the next.'],
+    outlasts_outage = reels.some(({log: {result}}) => result.stopped.value && (result.recovery.value ?? 0) > result.stopped.value + 1),
+    recovery = 'Recovery takes longer than the outage, because it also waits for the last client timeouts and for normal latency.';
+  return outlasts_outage ? [recovery, ...general] : general;
+}
+
 /**
  * The lines that the terminal prints.
  * @param {Reel} reel
@@ -63,4 +71,4 @@ function answer_lines({log, say}) {
   return el('div', null, is_pair && as_named('h2', null, log.scenario), el('dl', null, lines));
 }
 
-export {answer_lines, as_named, result_card, titles};
+export {answer_lines, as_named, notes, result_card, titles};
