@@ -49,10 +49,10 @@ std::string why_poor(const analysis::Score& score, const analysis::board::Board&
 
 // The target as the board words it. Empty if the row has no column there, or the column has no target.
 std::string board_target_words(std::string_view row, const analysis::board::Board& board) {
-  using namespace analysis::board;
+  using analysis::board::cost_column, analysis::board::downtime_column, analysis::board::throughput_column;
   if (row == "cost") return board.columns[cost_column].target_words;
   if (row == "throughput") return board.columns[throughput_column].target_words;
-  const Column& downtime = board.columns[downtime_column];
+  const analysis::board::Column& downtime = board.columns[downtime_column];
   if (row != "availability" || !downtime.target) return {};
   return downtime.target_words.ends_with("allowed") ? analysis::said(*downtime.target) + " min allowed"
                                                     : downtime.target_words + " min";

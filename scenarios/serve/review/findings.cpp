@@ -114,7 +114,7 @@ class Reviewer {
     if (cluster_.replication == 1) return "There is only one copy of the data, so a disk failure loses it.";
     if (survived_machines(design_.world(), 0).shares_machines)
       return "Several replicas of the same data share a machine.";
-    if (product_of(cluster_).in_sync) return "The controllers lose their quorum if one machine fails.";
+    if (cluster_.controllers > 0) return "The controllers lose their quorum if one machine fails.";
     if (cluster_.replication == 2)
       return "With 2 replicas, both must be up, so every restart loses the quorum.";
     return "Its quorum needs every voter.";

@@ -109,11 +109,11 @@ Steps steps_for_a_machine(const Scenario& scenario) {
   const Cluster& cluster = scenario.clusters.front();
   const Product& product = product_of(cluster);
   Steps steps;
-  if (product.in_sync)
+  if (!product.write_rule().is_majority())
     add_in_sync_steps(cluster, steps);
   else if (cluster.replication < enough)
     steps.push_back({"keep 3 replicas", {{"replicas", "3"}}});
-  if (product.in_sync && cluster.controllers < enough) {
+  if (cluster.controllers > 0 && cluster.controllers < enough) {
     steps.push_back({"run 3 controllers", {cluster_setting(cluster, "controllers.count", "3")}});
     if (const NodePool* pool = pool_named(scenario, cluster.controller_pool);
         pool != nullptr && pool->nodes < enough)
@@ -252,7 +252,7 @@ std::optional<Improvement> fix_for_alarm(const Variants& variants, const analysi
   if (const auto offsets = std::ranges::find_if(cluster.topics, &Topic::holds_offsets);
       offsets != cluster.topics.end())
     tried.push_back({"let the offsets topic tolerate a failed replica", topic_settings(cluster, *offsets)});
-  if (product_of(cluster).in_sync)
+  if (product_of(cluster).has_topics())
     tried.push_back({"let Linux size the socket buffers",
                      {cluster_setting(cluster, "inSync.receiveBuffer", "0B"),
                       cluster_setting(cluster, "inSync.sendBuffer", "0B")}});
