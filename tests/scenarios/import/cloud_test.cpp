@@ -77,7 +77,7 @@ TEST(ImportedCloud, IsThatOfTheUsersRegion) {
 
 TEST(ImportedCloud, IsNamedAsAnAssumption) {
   EXPECT_THAT(import_helm({"orchestration: {pvcStorageClassName: premium-rwo}\n"}).text,
-              HasSubstr("assumed: a region of Google Cloud, by a.yaml:1 orchestration.pvcStorageClassName premium-rwo (--region)"));
+              HasSubstr("assumed: a region of Google Cloud, based on a.yaml:1 orchestration.pvcStorageClassName premium-rwo (--region)"));
 }
 
 }  // namespace cloud_test

@@ -106,7 +106,7 @@ TEST(ImportHelm, CallsTheBrokersZeebeUpTo87) {
   EXPECT_EQ(cluster_of(imported).profile.name, "zeebe-8.7");
   EXPECT_EQ(cluster_of(imported).brokers, 5);
   EXPECT_THAT(imported.text, HasSubstr("gateway: {replicas: 1}"));
-  EXPECT_THAT(imported.warnings, HasSubstr("a.yaml:2:26: zeebeGateway.replicas 1"));
+  EXPECT_THAT(imported.warnings, HasSubstr("a.yaml:2:26: zeebeGateway.replicas is 1"));
   const Imported unread = import_helm({old}, {.chart_version = "8.9"});
   EXPECT_EQ(cluster_of(unread).brokers, 3);
   EXPECT_THAT(unread.warnings, HasSubstr("a.yaml:1:1: the chart of 8.9 does not read 'zeebe'"));

@@ -119,7 +119,7 @@ TEST(StrimziPartitions, NeedBothRolesAndKafka) {
   EXPECT_THAT(with_partitions(kafka("") + pool("votes", 3, "controller")).errors, HasSubstr("has the role broker"));
   EXPECT_THAT(with_partitions(kafka("") + combined() + resource("KafkaTopic", "big", "replicas: 4")).warnings,
               HasSubstr("replicas of big is not read"));
-  EXPECT_THAT(with_partitions("services: {etcd: {image: bitnami/etcd}}").errors, HasSubstr("describe no Kafka"));
+  EXPECT_THAT(with_partitions("services: {etcd: {image: bitnami/etcd}}").errors, HasSubstr("do not describe Kafka"));
 }
 
 TEST(StrimziPartitions, AreMentionedByTheImportOfTheControllers) {

@@ -146,8 +146,8 @@ TEST(Pods, WhatIsNotKnownOfAMachineRaisesNoAlarm) {
   EXPECT_THAT(alarms({large, pool("price: 100 EUR/month")}), IsEmpty());
   EXPECT_THAT(alarms({large, pool("memory: 128Gi")}), IsEmpty());
   EXPECT_THAT(alarms({large, pool("cores: 32")}), IsEmpty());
-  EXPECT_THAT(alarms({large, pool("memory: 64Gi")}), ElementsAre(HasSubstr("requests 64 GiB;")));
-  EXPECT_THAT(alarms({large, pool("cores: 16")}), ElementsAre(HasSubstr("requests 16 vCPU;")));
+  EXPECT_THAT(alarms({large, pool("memory: 64Gi")}), ElementsAre(HasSubstr("requests 64 GiB.")));
+  EXPECT_THAT(alarms({large, pool("cores: 16")}), ElementsAre(HasSubstr("requests 16 vCPU.")));
   EXPECT_THAT(warnings({large, pool("disk: {}")}), HasSubstr("'cluster.resources.requests' has no effect because the size of the nodes is unknown"));
 }
 

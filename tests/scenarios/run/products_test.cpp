@@ -251,7 +251,7 @@ TEST(Products, WarnThatAFailoverBetweenRegionsIsCamundasProcedure) {
   const Settings two_regions{{"topology.regions", "[{name: us-east-1, zones: [a, b]}, {name: us-east-2, zones: [a]}]"},
                              {"topology.nodePools.pool.zones", "[us-east-1/*, us-east-2/*]"},
                              {"operations.failover", "{}"}};
-  EXPECT_THAT(warnings_of(with("redpanda-24", two_regions)), HasSubstr("check that Redpanda can continue without"));
+  EXPECT_THAT(warnings_of(with("redpanda-24", two_regions)), HasSubstr("Check that Redpanda can continue without"));
   EXPECT_THAT(warnings_of(with("zeebe-8.9", two_regions)), Not(HasSubstr("can continue without")));
 }
 

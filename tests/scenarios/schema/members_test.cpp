@@ -47,7 +47,7 @@ TEST(MembersInAScenario, LearnersRunOnSomeOfTheBrokers) {
 
 TEST(MembersInAScenario, WitnessesAreAMinorityOfTheVoters) {
   EXPECT_EQ(read("profile: tikv, brokers: 5, replication: 5, witness: 2").value().clusters[0].witnesses, 2);
-  EXPECT_THAT(errors_of("profile: tikv, brokers: 4, replication: 4, witness: 2"), HasSubstr("write 'replication: 5' or more"));
+  EXPECT_THAT(errors_of("profile: tikv, brokers: 4, replication: 4, witness: 2"), HasSubstr("Write 'replication: 5' or more"));
 }
 
 TEST(MembersInAScenario, AProductSaysWhatItLacks) {

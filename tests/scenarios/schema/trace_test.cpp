@@ -106,7 +106,7 @@ TEST(Trace, ThatDoesNotFitIsRefusedWhereItIsWrong) {
   EXPECT_EQ(outcome("l", "start,end,element\n0,100,brokers-0\n"),
             "file.yaml 15:21: the trace is 0 days long, but a replication lasts 0.36525; shorten simulation.years, or say how long the log covers, "
             "as in 'window: 1year' below 'trace:'\n");
-  EXPECT_EQ(outcome("l", "start,end,element\n"), "log.csv 0:0: no record\n");
+  EXPECT_EQ(outcome("l", "start,end,element\n"), "log.csv 0:0: the log has no records\n");
   EXPECT_EQ(outcome("{file: l, where: {cause: Flood}}", two_nodes), "log.csv 0:0: no record matches 'where'\n");
   EXPECT_EQ(outcome("l", "start,end,element\n7,7,brokers-0\n"), "log.csv 0:0: the trace has no length: it begins and ends at one instant\n");
 }

@@ -4,7 +4,7 @@
 # If your cluster needs --partition, --account or --time, set SBATCH_PARTITION, SBATCH_ACCOUNT or SBATCH_TIMELIMIT.
 # After the loss of a node, Slurm starts the task again, and it continues from its journal. Failed tasks are not started again:
 # exit code 3 means that the scenario is invalid, 6 that the time was up. To continue them, run this script again.
-# Slurm writes the messages of each task to slurm-JOB_TASK.out in this folder, and the answer to slurm-JOB.out.
+# Slurm writes the messages of each task to slurm-JOB_TASK.out in this folder, and the result to slurm-JOB.out.
 set -eu
 tasks=$(sbatch --parsable --job-name=nines-results-1 --array=0-2 --requeue --open-mode=append --ntasks=1 --cpus-per-task=2 <<'TASK'
 #!/bin/sh

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 costs: {traffic: {log: 1MB}}
-# expect: 15:24: expected bytes a second such as '125MB/s' or '10Gbit/s', not '1MB'
+# expect: 15:24: expected a rate in bytes per second such as '125MB/s' or '10Gbit/s', not '1MB'
