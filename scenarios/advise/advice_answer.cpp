@@ -42,7 +42,7 @@ namespace {
 
 using analysis::AnswerLine;
 
-// "Run 3 brokers in 3 zones of eu-central-1, with 3 partitions and 3 replicas of each, on 3 machines of type m7g.large."
+// "Run 3 brokers in 3 zones of eu-central-1, with 3 partitions and replication factor 3. The brokers need 3 machines of type m7g.large."
 std::string recommendation(const Advice& advice) {
   const Design& design = advice.choice->design;
   const std::optional<Start>& start = advice.needs.start;
@@ -55,13 +55,14 @@ std::string recommendation(const Advice& advice) {
   const Product& product = product_of(advice.needs);
   if (design.partitions > 1) words += ", with " + product.words.partitions(static_cast<std::size_t>(design.partitions));
   if (design.copies > 1 && !(product.is_one_group && design.copies == design.brokers))
-    words += (design.partitions > 1 ? " and " : ", with ") + std::to_string(design.copies) + " replicas of " + (design.partitions > 1 ? "each" : "the data");
-  words += ", on " + analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine;
+    words += (design.partitions > 1 ? " and " : ", with ") + ("replication factor " + std::to_string(design.copies));
+  words += fmt::format(". The {}{} ", product.words.broker, design.brokers == 1 ? " needs" : "s need");
+  words += analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine;
   words += advice.needs.least_disk_gib > 0 ? fmt::format(" with disks of {} GiB.", design.disk_gib) : ".";
-  if (is_one_machine(design)) words += " It also runs the storage and all other services.";
+  if (is_one_machine(design)) words += " That machine also runs the storage and all other services.";
   if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';
   const int all = machines_of(*advice.choice);
-  return all > machines && !start ? fmt::format("{} It needs {} machines in total.", words, all) : words;
+  return all > machines && !start ? fmt::format("{} The whole installation needs {} machines.", words, all) : words;
 }
 
 std::string uptime_words(const Advice& advice) {
@@ -331,7 +332,7 @@ AnswerLine backup_line(const Advice& advice) {
   if (operations->backup->place == Backup::Place::same_region) {
     const std::vector<std::string>& regions = figures.cluster.regions;
     place = analysis::plain(analysis::listed(regions)) +
-            with_nouns(regions.size() > 1 ? "; each {region} needs a copy" : "; they are lost if that {region} is destroyed", {}, figures.places);
+            with_nouns(regions.size() > 1 ? ". Each {region} needs a copy" : ". They are lost if that {region} is destroyed", {}, figures.places);
   }
   return {"Backups", fmt::format("every {}, kept for {}, in {}", analysis::exact_time_said(seconds(operations->backup->every)),
                                  analysis::time_said(*retention->kept_s), place)};

@@ -46,13 +46,13 @@ Wording load_line(const Needs& needs) {
   std::string words = business.load ? stated_said(*business.load, needs) : "";
   if (business.load && business.load->unit_s > seconds(24h))
     words += fmt::format(", or {} on each of {:.0f} days", count_said(profile.per_day), profile.days);
-  if (business.busiest_day) words += fmt::format("{}{} on the busiest day", words.empty() ? "" : "; ", count_said(*business.busiest_day));
+  if (business.busiest_day) words += fmt::format("{}{} on the busiest day", words.empty() ? "" : ", with ", count_said(*business.busiest_day));
   Wording line = words;
   if (profile.hours < 24)
-    line += fmt::format(", in {:g} hours", profile.hours);
+    line += fmt::format(" within {:g} hours", profile.hours);
   else if (business.load && business.load->unit_s >= seconds(24h) && !business.busy_hours)
     line += ", around the clock" + as_hint(" (set --busy-hours to change this)");
-  line += ": " + analysis::throughput_said(needs.load(), load_words(needs));
+  line += ". That is " + analysis::throughput_said(needs.load(), load_words(needs));
   if (business.describes_process()) line += " and " + analysis::rate_number(needs.load() * business.tasks_each()) + " tasks/s";
   return line;
 }

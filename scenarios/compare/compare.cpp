@@ -51,10 +51,10 @@ struct Line {
   const Metric* cost(const char* own) const { return analysis::find(judged->metrics, own); }
 };
 
-// ", but NAME is less safe: if a zone fails, ...". Empty if `chosen` gives up nothing against `other`.
+// ", but NAME is less safe. If a zone fails, ...". Empty if `chosen` gives up nothing against `other`.
 std::string but_less_safe(const Line& chosen, const Line& other, const std::string& name = "it") {
   const std::string clauses = given_up_said(chosen.standing(), other.standing());
-  return clauses.empty() ? clauses : ", but " + name + " is less safe: " + clauses;
+  return clauses.empty() ? clauses : ", but " + name + " is less safe. " + clauses;
 }
 
 // The prefixes of metric names, one for each cluster of an answer.
@@ -356,7 +356,7 @@ void add_safety(const std::vector<Line>& lines, const Line* favoured, const std:
     const std::string clauses = given_up_said(line.standing(), other.standing());
     if (clauses.empty()) continue;
     const bool is_news = said.find(clauses) == std::string::npos;
-    const std::string words = " is less safe" + (is_news ? ": " + clauses : "");
+    const std::string words = " is less safe" + (is_news ? ". " + clauses : "");
     if (answer.sentences.empty() || (favoured != nullptr && favoured != &line)) {
       if (is_news) answer.sentences.push_back(analysis::plain(line.name) + words + '.');
     } else {

@@ -186,11 +186,10 @@ void label_family(const std::vector<MetricName>& listed, std::size_t size, Check
     return;
   }
   row.label = family + (check.finding == Check::Finding::worse ? fmt::format(" ({} of {})", listed.size(), size) : fmt::format(" ({})", listed.size()));
-  row.note = row.label + ": ";
-  for (const MetricName& name : listed)
-    row.note += &name == &listed.front() ? member_called(name).value().subject + (listed.size() > 1 ? " (in the table)" : "")
-                                         : ", " + member_called(name).value().subject;
-  row.note += '.';
+  std::vector<std::string> subjects;
+  for (const MetricName& name : listed) subjects.push_back(member_called(name).value().subject);
+  row.note = "The row '" + row.label + "' refers to " + analysis::listed(subjects) + '.';
+  if (subjects.size() > 1) row.note += " It shows the figures for " + subjects.front() + '.';
 }
 
 // One check for a family of metrics: that of the worst one. It lists the others that failed.

@@ -99,9 +99,12 @@ void add_retries(const Played& played, analysis::ShortAnswer& answer) {
   const workload::Counts& all = played.timeline.total;
   if (all.client_retries == 0) return answer.lines.push_back({"Retries", "none"});
   const Amplification times = amplification_of(played.timeline);
-  answer.lines.push_back({"Retries", analysis::grouped(all.client_retries) + ", of which " + analysis::grouped(all.completed_by_retry) +
-                                         " succeed. Clients send " + analysis::fixed(times.overall, 2) + " times the normal load on average, and " +
-                                         analysis::fixed(times.peak, 1) + " times at the peak"});
+  const std::string successes = all.completed_by_retry == all.client_retries
+                                    ? "every retry succeeds"
+                                    : analysis::number_of(all.completed_by_retry, "retry succeeds", "retries succeed");
+  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes +
+                                         ". They send " + analysis::fixed(times.overall, 2) + " times the normal load on average, and " +
+                                         analysis::fixed(times.peak, 1) + " times the normal load at the peak"});
 }
 
 void add_exports(const Played& played, analysis::ShortAnswer& answer) {
@@ -124,7 +127,8 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
   for (std::size_t i = 0; i < all.size();) {
     const std::string length = analysis::time_said(seconds(all[i].length));
     std::vector<std::string> names;
-    for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i) names.push_back(analysis::function_called(all[i].name));
+    for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i)
+      names.push_back(all[i].name == "consume" ? "reading messages" : analysis::function_called(all[i].name));
     words += (words.empty() ? "" : ", ") + analysis::listed(names) + " for " + length;
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;

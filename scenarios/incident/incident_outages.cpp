@@ -8,7 +8,6 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/incident_facts.hpp"
 #include "scenarios/incident/incident_picture.hpp"
-#include "scenarios/run/figures/stopped_words.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/product_rules.hpp"
@@ -118,18 +117,27 @@ std::string topics_words(const std::vector<std::size_t>& partitions, const std::
   return " (of " + analysis::listed(names) + ')';
 }
 
-// " (numbers 1 and 4)", or their topics. Empty if all partitions stop, or too many to name.
-std::string numbers_words(const std::vector<std::size_t>& partitions, const Played& played) {
-  if (partitions.size() == played.deployment.partitions.size()) return {};
-  if (!played.topics.empty()) return topics_words(partitions, played.topics);
-  if (partitions.size() > most_numbers) return {};
+// "partitions 1 and 4 (of 6)", "2 of 6 partitions (of orders)" or "all 6 partitions".
+std::string partitions_words(const std::vector<std::size_t>& partitions, const Played& played, const analysis::ProductWords& words) {
+  const std::size_t all = played.deployment.partitions.size();
+  if (partitions.size() == all) return all == 1 ? "the " + words.partition : "all " + words.partitions(all);
+  const std::string share = analysis::grouped(partitions.size()) + " of " + words.partitions(all);
+  if (!played.topics.empty()) return share + topics_words(partitions, played.topics);
+  if (partitions.size() > most_numbers) return share;
   std::vector<std::string> numbers;
   numbers.reserve(partitions.size());
   for (const std::size_t partition : partitions) numbers.push_back(std::to_string(partition + 1));
-  return (numbers.size() == 1 ? " (number " : " (numbers ") + analysis::listed(numbers) + ')';
+  return words.partition + (numbers.size() == 1 ? " " : "s ") + analysis::listed(numbers) + " (of " + analysis::grouped(all) + ')';
 }
 
-// ": 1 of 3 partitions answers nothing (number 2)". A leader may keep its role and still answer nothing, such as one whose disk hangs.
+// `when` follows the verb: " for 3 min".
+std::string stop_words(const std::vector<std::size_t>& partitions, const std::string& when, const Played& played, const analysis::ProductWords& words) {
+  const bool moves_on = partitions.size() < played.deployment.partitions.size() && played.incident.load.routing == workload::Routing::free;
+  return partitions_words(partitions, played, words) + (partitions.size() == 1 ? " stops" : " stop") + when +
+         (moves_on ? ". New instances go to the other " + words.partition + 's' : "");
+}
+
+// ", and partition 2 (of 3) is unresponsive". A leader may keep its role and still answer nothing, such as one whose disk hangs.
 std::string stalled_words(const Played& played, const Period& period, const analysis::ProductWords& words) {
   constexpr std::uint64_t enough_to_tell = 30;  // Commands that a partition completes on average.
   std::vector<std::uint64_t> completed(played.deployment.partitions.size());
@@ -140,8 +148,7 @@ std::string stalled_words(const Played& played, const Period& period, const anal
   for (std::size_t p = 0; p < completed.size(); ++p)
     if (completed[p] == 0) stalled.push_back(p);
   if (stalled.empty() || std::accumulate(completed.begin(), completed.end(), std::uint64_t{0}) < enough_to_tell * completed.size()) return {};
-  return ", and " + analysis::grouped(stalled.size()) + " of " + words.partitions(completed.size()) + (stalled.size() == 1 ? " is" : " are") +
-         " unresponsive" + numbers_words(stalled, played);
+  return ", and " + partitions_words(stalled, played, words) + (stalled.size() == 1 ? " is" : " are") + " unresponsive";
 }
 
 // The client library retries until a deadline, so its caller sees only the last attempt.
@@ -241,9 +248,8 @@ std::vector<OutageStatement> outage_statements(const Played& played, const Clust
   if (const Gap gap = longest_gap(played.timeline); gap.length() >= 1s)
     all.push_back({{gap.from, gap.to}, About::cluster, analysis::time_said(seconds(gap.length())) + " without any response, starting at " + clock_text(gap.from)});
   if (const auto stopped = stopped_partitions(played); stopped && adds_news(*stopped)) {
-    const std::size_t partitions = played.deployment.partitions.size();
-    const std::string when = when_words(*stopped, played, stopped->are_alike ? "" : "up to ") + numbers_words(stopped->partitions, played);
-    const std::string words = stopped_words(stopped->partitions.size(), partitions, product_of(cluster).words, played.incident.load.routing, when);
+    const std::string when = when_words(*stopped, played, stopped->are_alike ? "" : "up to ");
+    const std::string words = stop_words(stopped->partitions, when, played, product_of(cluster).words);
     all.insert(all.begin(), {{stopped->from, stopped->to}, About::partitions, words});
   }
   const std::vector<FailingPeriod> periods = notable_periods(played);

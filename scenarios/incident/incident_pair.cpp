@@ -120,8 +120,8 @@ bool have_same_faults(const Incident& one, const Incident& other) {
 analysis::Book pair_book(const DesignPair& pair) {
   const std::array results{incident_result(pair[0].played, cluster_played(pair[0])), incident_result(pair[1].played, cluster_played(pair[1]))};
   analysis::Book book;
-  book.title = pair[0].name + " and " + pair[1].name +
-               " under the same fault: " + analysis::exact_time_said(seconds(pair[0].played.incident.length)) + " under load, every command simulated";
+  book.title = pair[0].name + " and " + pair[1].name + " under the same fault, each simulated for " +
+               analysis::exact_time_said(seconds(pair[0].played.incident.length));
   book.answer.sentences = pair_notes(pair);
   for (const PairedDesign& design : pair) {
     const analysis::ShortAnswer own = answer_of(design.played, design.scenario);

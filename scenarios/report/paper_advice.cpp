@@ -101,7 +101,7 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   std::vector<Paper::Line> lines;
   for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, wording_of(line.words, line.wording).fact});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
-  lines.front().words += "; " + needed_said(needs) + (load.is_task_assumed ? "; one task in each process is assumed" : "");
+  lines.front().words += ". The design must sustain " + needed_said(needs) + (load.is_task_assumed ? ". Each process is assumed to have one task" : "");
   if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % per year. The options are sized for the end of year 1", 100 * *needs.growth)});
   if (needs.asked_uptime() > 0) lines.push_back({"Availability", analysis::level_text(needs.asked_uptime()) + (needs.uptime ? "" : " (assumed)")});
   if (needs.promise)

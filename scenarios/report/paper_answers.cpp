@@ -61,7 +61,7 @@ std::string places_said(const Scenario& scenario) {
   std::vector<std::string> all;
   for (const Region& region : scenario.topology.regions)
     if (std::string words = region_said(scenario, region.name); words != region.name) all.push_back(std::move(words));
-  return all.empty() ? "" : "it runs in " + analysis::listed(all);
+  return all.empty() ? "" : analysis::listed(all);
 }
 
 std::string certainty_said(const analysis::ClusterFigures& figures) {
@@ -79,7 +79,7 @@ std::vector<Paper::Line> answer_lines(const PaperOption& option, const analysis:
                                  {"Worst failure", worst_failure_said(card)},
                                  {"You can promise", promise_said(figures, option.promise)},
                                  {"Assumed", certainty_said(figures)},
-                                 {"Place", option.scenario == nullptr ? "" : places_said(*option.scenario)}};
+                                 {"Location", option.scenario == nullptr ? "" : places_said(*option.scenario)}};
   std::erase_if(lines, [](const Paper::Line& line) { return line.words.empty(); });
   return lines;
 }

@@ -50,7 +50,7 @@ std::string failure_rates_said(const world::Options& world, std::size_t cluster,
          {std::pair{DiskDamage::none, "fails "}, {DiskDamage::all, scope == failure::Scope::node ? "loses its disk " : "is destroyed "}})
       if (const failure::Mode* mode = usual_fault(world, cluster, scope, damage); mode != nullptr && std::isfinite(mode->up_time.mean_s()))
         faults.push_back(verb + mode_frequency_said(*mode));
-    if (!faults.empty()) words += fmt::format("{}a {} {}", words.empty() ? "" : "; ", name, analysis::listed(faults));
+    if (!faults.empty()) words += fmt::format("{} {} {}", words.empty() ? "a" : ". A", name, analysis::listed(faults));
   }
   return words;
 }

@@ -86,7 +86,7 @@ class Overview {
   Reason reason() const;
   // Without a pick and without conditions: the cheapest design that works, and the one with the least downtime.
   std::vector<analysis::AnswerLine> extremes() const;
-  // "less safe than zones 3: if a zone fails, ...". Empty if the pick gives up nothing, or if there is none.
+  // "less safe than 'zones 3'. If a zone fails, ...". Empty if the pick gives up nothing, or if there is none.
   std::string pick_gives_up() const;
   // With conditions: "at load 100/s, zones 1 is less safe than ...", of the first best design that gives something up. Otherwise empty.
   std::string best_gives_up() const;

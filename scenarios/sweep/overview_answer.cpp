@@ -150,7 +150,7 @@ std::optional<std::uint64_t> Overview::safer_than(std::uint64_t point) const {
 std::string Overview::gives_up(std::uint64_t point) const {
   if (!less_safe_.contains(point)) return {};
   const auto& [rival, clauses] = less_safe_.at(point);
-  return "less safe than " + AxisWords(*space_).design(rival) + ": " + analysis::reworded(clauses, product_words(*space_, rival));
+  return "less safe than '" + AxisWords(*space_).design(rival) + "'. " + analysis::reworded(clauses, product_words(*space_, rival));
 }
 
 std::string Overview::pick_gives_up() const { return pick_ ? gives_up(pick_->point) : ""; }

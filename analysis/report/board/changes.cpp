@@ -17,7 +17,6 @@ namespace {
 struct Change {
   bool is_gain = false;
   double weight = 0;   // The logarithm of the ratio of two figures. What is survived weighs more than any.
-  std::string phrase;  // For a list: "31 min less downtime".
   std::string clause;  // After "It": "saves 31 min of downtime a year".
 };
 
@@ -62,12 +61,12 @@ class Changes {
     add_downtime();
     add_quorum_loss();
     add_throughput();
-    add_time(named::latency_p99, {"p99 latency", "has a p99 latency of"}, {0.2, 0.002});
+    add_time(named::latency_p99, "has a p99 latency of", {0.2, 0.002});
     if (std::ranges::count(varied, named::failover_p99) > 0)
-      add_time(named::failover_p99, {"p99 failover time", "fails over within"}, {0.1, 0});
+      add_time(named::failover_p99, "fails over within", {0.1, 0});
     if (std::ranges::count(varied, named::rto) > 0 ||
         std::ranges::count(to.targets, named::rto, &Target::metric) > 0)
-      add_time(named::rto, {"RTO", "recovers from a disaster in"}, {0.2, 0});
+      add_time(named::rto, "recovers from a disaster in", {0.2, 0});
     std::ranges::stable_sort(all_, std::greater(), &Change::weight);
   }
 
@@ -115,8 +114,7 @@ class Changes {
                                               : "does not fully survive a ";
     const std::string words = verb + place_called(kind, to_) + " failure";
     // A gain counts more for a larger place, and a loss for a smaller one, which fails more often.
-    all_.push_back(
-        {is_gain, weight_of_survival + (is_gain ? 1 : -1) * static_cast<double>(kind), words, words});
+    all_.push_back({is_gain, weight_of_survival + (is_gain ? 1 : -1) * static_cast<double>(kind), words});
   }
 
   void add_lost_data(LossKind kind, const std::string& when) {
@@ -128,7 +126,7 @@ class Changes {
                                   ? "can lose all data " + when
                                   : fmt::format("loses {} {} of data {}", is_gain ? "at most" : "up to",
                                                 time_said(is->lost_s), when);
-    all_.push_back({is_gain, weight_of_data, words, words});
+    all_.push_back({is_gain, weight_of_data, words});
   }
 
   void add_tolerance() {
@@ -136,7 +134,7 @@ class Changes {
     if (!was || !is || *was == *is) return;
     const std::string words = fmt::format("tolerates {} failed {}{} instead of {}", said(*is),
                                           to_.words.broker, *is == 1 ? "" : "s", said(*was));
-    all_.push_back({*is > *was, weight_of_tolerance, words, words});
+    all_.push_back({*is > *was, weight_of_tolerance, words});
   }
 
   void add_downtime() {
@@ -145,11 +143,9 @@ class Changes {
     const auto [was, is] = *minutes;
     const std::string by = said(std::fabs(as_printed(is) - as_printed(was))) + " min";
     if (is < was)
-      all_.push_back(
-          {true, log_ratio(was, is), by + " less downtime", "saves " + by + " of downtime a year"});
+      all_.push_back({true, log_ratio(was, is), "saves " + by + " of downtime a year"});
     else
-      all_.push_back(
-          {false, log_ratio(was, is), by + " more downtime", "adds " + by + " of downtime a year"});
+      all_.push_back({false, log_ratio(was, is), "adds " + by + " of downtime a year"});
   }
 
   // The downtime includes them, so they weigh half.
@@ -162,7 +158,6 @@ class Changes {
     if (before == now) return;
     if (before.ends_with(unit) && is > 1e-6) before.resize(before.size() - unit.size());
     all_.push_back({is < was, log_ratio(was, is) / 2,
-                    fmt::format("quorum loss once in {}, not {}", now, before),
                     fmt::format("loses its quorum {} often (once in {} instead of {})",
                                 is < was ? "less" : "more", now, before)});
   }
@@ -174,13 +169,10 @@ class Changes {
     const std::string by =
         ratio >= 3 ? said(ratio) + " times the"
                    : fmt::format("{:.0f} % {}", 100 * std::fabs(ratio - 1), ratio > 1 ? "more" : "less");
-    all_.push_back({ratio > 1, log_ratio(*was, *is), by + " throughput", "sustains " + by + " load"});
+    all_.push_back({ratio > 1, log_ratio(*was, *is), "sustains " + by + " load"});
   }
 
-  struct TimeWords {
-    const char *noun, *verb;
-  };
-  void add_time(const char* metric, TimeWords words, Margin margin) {
+  void add_time(const char* metric, const char* verb, Margin margin) {
     const auto was = from_.value(metric), is = to_.value(metric);
     // The limits of a latency are those of one model, which errs alike for both designs.
     const bool differs = std::string_view(metric) == named::latency_p99
@@ -188,18 +180,25 @@ class Changes {
                              : told_apart(from_, to_, metric, margin).has_value();
     if (!was || !is || !differs) return;
     const std::string times = time_said(*is) + " instead of " + time_said(*was);
-    all_.push_back({*is < *was, log_ratio(*was, *is) / 2, fmt::format("{} {}", words.noun, times),
-                    fmt::format("{} {}", words.verb, times)});
+    all_.push_back({*is < *was, log_ratio(*was, *is) / 2, fmt::format("{} {}", verb, times)});
   }
 
   const Design &from_, &to_;
   std::vector<Change> all_;
 };
 
-std::vector<std::string> texts_of(const std::vector<Change>& changes, std::string Change::*text) {
+std::string clauses_of(const std::vector<Change>& changes) {
   std::vector<std::string> all(changes.size());
-  std::ranges::transform(changes, all.begin(), [&](const Change& one) { return one.*text; });
-  return all;
+  std::ranges::transform(changes, all.begin(), &Change::clause);
+  return listed(all);
+}
+
+// After "It": "survives a zone failure, but sustains 8 % less load".
+std::string balance_said(const Changes& changes) {
+  const std::string gains = clauses_of(changes.gains()), losses = clauses_of(changes.losses());
+  if (gains.empty())
+    return losses.empty() ? "has no measurable gain" : "has no measurable gain, and " + losses;
+  return losses.empty() ? gains : gains + ", but " + losses;
 }
 
 // In how many axes two designs differ. Designs without axes differ in the failures that they tolerate.
@@ -280,9 +279,8 @@ std::array<Difference, usual_columns> differences_of(const Design& from, const D
 
 std::string trade_said(const Design& from, const Design& to) {
   const Changes changes(from, to, {});
-  const std::string price = cost_difference(from, to).words,
-                    gains = listed(texts_of(changes.largest(true), &Change::clause)),
-                    losses = listed(texts_of(changes.largest(false), &Change::clause));
+  const std::string price = cost_difference(from, to).words, gains = clauses_of(changes.largest(true)),
+                    losses = clauses_of(changes.largest(false));
   std::vector<std::string> all;
   if (!price.empty()) all.push_back("It costs " + price + '.');
   if (!gains.empty()) all.push_back("It " + gains + '.');
@@ -315,17 +313,10 @@ bool gains_anything(const Design& from, const Design& to, std::span<const std::s
 }
 
 std::string effect_said(const Design& from, const Design& to, std::span<const std::string> varied) {
-  const Changes changes(from, to, varied);
-  std::vector<std::string> all = texts_of(changes.gains(), &Change::phrase),
-                           losses = texts_of(changes.losses(), &Change::phrase);
-  if (!all.empty() && !losses.empty()) losses.front().insert(0, "but ");
-  all.insert(all.end(), losses.begin(), losses.end());
-  if (all.empty()) all.emplace_back("no measurable change");
+  const std::string balance = balance_said(Changes(from, to, varied));
   const auto was = price_of(from), is = price_of(to);
-  if (was && is && *was != *is && currency_of(from) == currency_of(to))
-    all.insert(all.begin(),
-               money_said(std::fabs(*is - *was), currency_of(to)) + (*is > *was ? " more" : " less"));
-  return fmt::format("{}", fmt::join(all, ", "));
+  if (!was || !is || *was == *is || currency_of(from) != currency_of(to)) return balance;
+  return "costs " + cost_difference(from, to).words + ". It " + balance;
 }
 
 std::optional<Step> step_to(const Design& design, const Design* base, const Shown& shown,
@@ -334,12 +325,7 @@ std::optional<Step> step_to(const Design& design, const Design* base, const Show
   if (base == nullptr) return std::nullopt;
   const double cost = price_of(design).value_or(0) - price_of(*base).value_or(0);
   if (cost <= 0) return std::nullopt;
-  const Changes changes(*base, design, varied);
-  const std::string gains = listed(texts_of(changes.gains(), &Change::clause));
-  const std::string losses = listed(texts_of(changes.losses(), &Change::clause));
-  const std::string effect = !gains.empty()    ? "It " + gains + (losses.empty() ? "" : ", but " + losses)
-                             : !losses.empty() ? "It has no measurable gain, and " + losses
-                                               : "It has no measurable gain";
+  const std::string effect = "It " + balance_said(Changes(*base, design, varied));
   return Step{base->label, base_said(*base, design), cost, money_said(cost, currency_of(design)),
               effect + '.' + held_back_said(*base, design)};
 }

@@ -99,7 +99,7 @@ struct Question {
 
 Board board_of(const Question& question);
 
-// What changes from one design to another, in a few words: "15 USD more, survives a zone".
+// What changes from one design to another, to follow "the design": "costs 15 USD more. It survives a zone failure".
 std::string effect_said(const Design& from, const Design& to, std::span<const std::string> varied = {});
 // A sentence with a leading blank, if faster brokers sustain no more load. Otherwise empty.
 std::string held_back_said(const Design& from, const Design& to);

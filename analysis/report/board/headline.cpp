@@ -45,7 +45,7 @@ class Headline {
       put_least_downtime();
     } else {
       named_.standing = question_.chosen && !is_fragile ? "Recommended" : neutral_standing();
-      board_.headline = named_.standing + ": " + with_price(first);
+      board_.headline = named_.standing + ": " + called(first) + price_said(first);
       if (const std::string reason = reason_said(); !reason.empty()) board_.sentences.push_back(reason);
     }
     if (is_fragile)
@@ -81,9 +81,14 @@ class Headline {
                                                                : design.label + " (" + design.name + ')';
   }
 
-  static std::string with_price(const Design& design) {
+  // Inside a sentence, quotation marks set the label apart.
+  static std::string quoted_name(const Design& design) {
+    return '\'' + design.label + '\'' + called(design).substr(design.label.size());
+  }
+
+  static std::string price_said(const Design& design) {
     const std::optional<double> price = price_of(design);
-    return called(design) + (price ? ", for " + money_said(*price, currency_of(design)) + " a month" : "");
+    return price ? ", for " + money_said(*price, currency_of(design)) + " a month" : "";
   }
 
   // A design that does not survive a zone is never called recommended.
@@ -114,7 +119,8 @@ class Headline {
           board_.is_judged ? "No design meets every requirement" : "No design works as described";
     if (named_.first == nullptr) return;
     named_.standing = "Closest";
-    board_.sentences.push_back("The closest is " + with_price(*named_.first) + '.');
+    board_.sentences.push_back("The closest is " + quoted_name(*named_.first) + price_said(*named_.first) +
+                               '.');
   }
 
   // Without requirements and without a difference in price, only the downtime tells the designs apart.
@@ -142,7 +148,8 @@ class Headline {
   void put_fragility() {
     const Design& first = *named_.first;
     const LossOutcome loss = first.loss(LossKind::zone).value_or(LossOutcome{});
-    const std::string zone = first.places.zone, it = named_.standing.empty() ? first.label : "it";
+    const std::string zone = first.places.zone,
+                      it = named_.standing.empty() ? "the design '" + first.label + '\'' : "it";
     std::vector<std::string>& sentences = board_.sentences;
     if (survives(loss))
       sentences.push_back(fmt::format("Chance decides whether {} survives a {} outage.", it, zone));
@@ -163,12 +170,12 @@ class Headline {
     }
     const double more = price_of(*named_.safer).value_or(0) - price_of(first).value_or(0);
     if (has_prices_ && more != 0)
-      sentences.push_back(fmt::format("The cheapest design that survives a {} outage is {}, for {} {}.", zone,
-                                      called(*named_.safer), money(std::fabs(more)),
-                                      more > 0 ? "more" : "less"));
+      sentences.push_back(
+          fmt::format("The cheapest design that survives a {} outage is {}, which costs {} {}.", zone,
+                      quoted_name(*named_.safer), money(std::fabs(more)), more > 0 ? "more" : "less"));
     else
       sentences.push_back(
-          fmt::format("A design that survives a {} outage is {}.", zone, called(*named_.safer)));
+          fmt::format("A design that survives a {} outage is {}.", zone, quoted_name(*named_.safer)));
   }
 
   void put_survival() {
@@ -182,8 +189,8 @@ class Headline {
     const std::string flaw = is_fragile ? fmt::format(", but does not survive a {} outage", first.places.zone)
                              : other.is_ruled_out() ? ", but is ruled out"
                                                     : "";
-    board_.sentences.push_back(
-        fmt::format("The cheapest of all, {}, costs {} less{}.", called(other), money(less), flaw));
+    board_.sentences.push_back(fmt::format("The cheapest design overall is {}. It costs {} less{}.",
+                                           quoted_name(other), money(less), flaw));
   }
 
   const Question& question_;

@@ -26,24 +26,34 @@ std::vector<std::string> values_of_only(const Shown& some, const Shown& shown, s
   return std::ranges::count_if(shown, has_one) == std::ssize(some) ? phrases : std::vector<std::string>();
 }
 
-// " with 1 zone or 2 zones", " in 4 designs". Empty for all designs.
-std::string designs_called(const Shown& some, const Shown& shown) {
+// Some of the designs, as the subject of a sentence.
+struct Called {
+  std::string name;  // "the designs with 1 zone or 2 zones", "4 of the designs" or "every design".
+  bool is_plural = false;
+
+  std::string loses() const { return name + (is_plural ? " lose " : " loses "); }
+};
+
+Called designs_called(const Shown& some, const Shown& shown) {
   constexpr std::size_t most_names = 3;
-  if (some.size() == shown.size()) return {};
+  if (some.size() == shown.size()) return {shown.size() > 1 ? "every design" : "the design"};
+  const bool is_plural = some.size() > 1;
+  const std::string noun = is_plural ? "the designs " : "the design ";
   for (std::size_t axis = 0; axis < some.front()->keys.size(); ++axis)
     if (const auto phrases = values_of_only(some, shown, axis);
         !phrases.empty() && phrases.size() <= most_names)
-      return fmt::format(" with {}", fmt::join(phrases, " or "));
+      return {fmt::format("{}with {}", noun, fmt::join(phrases, " or ")), is_plural};
   if (some.size() > (some.front()->keys.empty() ? most_names : 1))
-    return fmt::format(" in {} designs", some.size());
-  std::vector<std::string> labels(some.size());
-  std::ranges::transform(some, labels.begin(), &Design::label);
-  return fmt::format(" with {}", fmt::join(labels, " or "));
+    return {fmt::format("{} of the designs", some.size()), is_plural};
+  std::vector<std::string> labels;
+  for (const Design* design : some) labels.push_back('\'' + design->label + '\'');
+  return {noun + listed(labels), is_plural};
 }
 
-// "all data with 1 zone, and up to 1.1 s with 2 zones". Designs for which `of` returns nothing are left out.
-template <class Of>
-std::string by_design(const Shown& shown, const Of& of) {
+// Groups the designs by what `of` returns, and has `say` write one sentence for each group. Designs for which
+// `of` returns nothing are left out.
+template <class Of, class Say>
+std::string by_design(const Shown& shown, const Of& of, const Say& say) {
   std::vector<std::pair<std::string, Shown>> groups;
   for (const Design* design : shown) {
     std::string words = of(*design);
@@ -54,11 +64,7 @@ std::string by_design(const Shown& shown, const Of& of) {
   }
   std::string all;
   for (const auto& [words, some] : groups)
-    all += fmt::format("{}{}{}",
-                       all.empty()                      ? ""
-                       : &some == &groups.back().second ? ", and "
-                                                        : ", ",
-                       words, designs_called(some, shown));
+    all += (all.empty() ? "" : " ") + say(words, designs_called(some, shown), all.empty()) + '.';
   return all;
 }
 
@@ -76,10 +82,10 @@ bool is_narrow(std::pair<double, double> span) {
   return !Margin{0.15, 0}.is_exceeded(span.first, span.second);
 }
 
-std::string span_said(std::pair<double, double> span) {
-  if (said(span.first) == said(span.second)) return said(span.first);
-  return is_narrow(span) ? "about " + said((span.first + span.second) / 2)
-                         : said(span.first) + " to " + said(span.second);
+std::string span_said(std::pair<double, double> span, const char* unit = "") {
+  if (said(span.first) == said(span.second)) return said(span.first) + unit;
+  return is_narrow(span) ? "about " + said((span.first + span.second) / 2) + unit
+                         : said(span.first) + unit + " to " + said(span.second) + unit;
 }
 
 std::string systemic_note(const Shown& shown, const Board& board) {
@@ -91,24 +97,25 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "{} errors and bugs cause {} min of this downtime. The table does not count the quorum losses that "
-      "they cause ({} per year).",
-      is_assumed ? "At assumed rates, operator" : "Operator", span_said(*minutes), span_said(*losses));
+      "{} errors and bugs cause {} of each design's yearly downtime. They also cause {} quorum losses per "
+      "year, which the table leaves out.",
+      is_assumed ? "Based on assumed rates, operator" : "Operator", span_said(*minutes, " min"),
+      span_said(*losses));
 }
 
 std::string lost_data_note(const Shown& shown, LossKind outage, LossKind destruction) {
-  const std::string lost = by_design(shown, [&](const Design& design) -> std::string {
+  static constexpr const char* possibly = "may lose all data";
+  const auto lost = [&](const Design& design) -> std::string {
     const LossOutcome loss = design.loss(destruction).value_or(LossOutcome{});
-    if (std::isfinite(loss.lost_s) && loss.lost_s <= design.loss(outage).value_or(LossOutcome{}).lost_s)
-      return {};
-    return (std::isfinite(loss.lost_s)  ? lost_said(loss) + " of"
-            : loss.reason == "possibly" ? "possibly all"
-                                        : "all") +
-           " data";
+    if (!std::isfinite(loss.lost_s)) return loss.reason == "possibly" ? possibly : "all data";
+    const bool is_worse = loss.lost_s > design.loss(outage).value_or(LossOutcome{}).lost_s;
+    return is_worse ? lost_said(loss) + " of data" : "";
+  };
+  return by_design(shown, lost, [&](const std::string& words, const Called& designs, bool is_first) {
+    const std::string clause = (words == possibly ? designs.name + ' ' : designs.loses()) + words;
+    return is_first ? fmt::format("If a {} is destroyed, {}", place_called(outage, *shown.front()), clause)
+                    : capitalized(clause);
   });
-  return lost.empty()
-             ? ""
-             : fmt::format("If a {} is destroyed, you lose {}.", place_called(outage, *shown.front()), lost);
 }
 
 // Of the designs whose rate of data loss may be far higher than expected, the worst.
@@ -123,37 +130,42 @@ std::string open_data_loss_note(const Shown& shown) {
   std::erase_if(worst, [&](const Design* one) {
     return worst_rate(one) <= 0 || frequency_said(worst_rate(one)) != frequency_said(most);
   });
-  return fmt::format("The rate of data loss{} is uncertain. At worst, it is {}.",
-                     designs_called(worst, shown), frequency_said(most));
+  return fmt::format("The rate of data loss is uncertain for {}. At worst, it is {}.",
+                     designs_called(worst, shown).name, frequency_said(most));
 }
 
 std::string frequent_data_loss_note(const Shown& shown) {
   constexpr double once_in_a_century = 0.01;
-  const std::string rates = by_design(shown, [](const Design& design) {
+  const auto rate = [](const Design& design) {
     const double per_year = design.value(named::data_loss).value_or(0);
-    return per_year > once_in_a_century ? "once in " + interval_said(per_year) : "";
+    return per_year > once_in_a_century ? interval_said(per_year) : "";
+  };
+  return by_design(shown, rate, [](const std::string& interval, const Called& designs, bool) {
+    return capitalized(designs.loses()) + "data once in " + interval;
   });
-  return rates.empty() ? "" : "Data is lost " + rates + '.';
 }
 
 std::string untested_note(const Shown& shown) {
-  const std::string limits = by_design(shown, [](const Design& design) -> std::string {
+  const auto limit = [](const Design& design) -> std::string {
     if (!design.tested_per_s) return {};
     return *design.tested_per_s > 0
-               ? "untested above " + carried_said(*design.tested_per_s, design.command_bytes)
-               : "untested";
+               ? "is untested above " + carried_said(*design.tested_per_s, design.command_bytes)
+               : "has not been confirmed by a load test";
+  };
+  return by_design(shown, limit, [](const std::string& words, const Called& designs, bool) {
+    return "The throughput of " + designs.name + ' ' + words;
   });
-  return limits.empty() ? "" : "The throughput is " + limits + '.';
 }
 
 std::string chance_note(const Shown& shown) {
-  const std::string chances = by_design(shown, [](const Design& design) -> std::string {
+  const auto survivors = [](const Design& design) -> std::string {
     const double chance = design.value(named::survives_zone).value_or(1);
     return chance > 0 && chance < 1 ? installations_said(*design.find(named::survives_zone)) : "";
+  };
+  return by_design(shown, survivors, [&](const std::string& words, const Called& designs, bool) {
+    return fmt::format("In {}, the placement across {}s is random, and {}", designs.name,
+                       shown.front()->places.zone, words);
   });
-  return chances.empty() ? ""
-                         : fmt::format("The placement across {}s is random, and {}.",
-                                       shown.front()->places.zone, chances);
 }
 
 std::string workers_note(const Shown& shown) {
@@ -168,8 +180,10 @@ std::string workers_note(const Shown& shown) {
 std::string commands_note(const Shown& shown) {
   const auto counted = [](const Design& design) { return design.command_bytes > 0 ? "" : design.commands; };
   const auto differs = [&](const Design* design) { return counted(*design) != counted(*shown.front()); };
-  const std::string words = std::ranges::any_of(shown, differs) ? by_design(shown, counted) : "";
-  return words.empty() ? "" : "The throughput counts " + words + '.';
+  if (std::ranges::none_of(shown, differs)) return {};
+  return by_design(shown, counted, [](const std::string& commands, const Called& designs, bool) {
+    return "The throughput of " + designs.name + " is given in " + commands + " per second";
+  });
 }
 
 std::string storage_note(const Shown& shown) {

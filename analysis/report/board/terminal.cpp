@@ -276,25 +276,18 @@ class Table {
 
 }  // namespace
 
-bool has_blank_lines(const Board& board) {
-  constexpr std::size_t most_rows = 6;
-  return board.rows.size() <= most_rows;
-}
-
 std::string text(const Board& board, std::size_t columns, Color color, Steps steps) {
   if (board.rows.empty()) return {};
-  const bool is_airy = has_blank_lines(board) || steps == Steps::all;
   const auto paragraph = [&](const Lines& sentences) {
     std::string out;
     for (const std::string& sentence : sentences)
       if (!sentence.empty()) out += wrapped(plain(sentence), "", columns);
-    return (is_airy && !out.empty() ? "\n" : "") + out;
+    return out.empty() ? out : '\n' + out;
   };
   const Board rest{.sentences = board.sentences};
-  std::string out = is_airy && !board.headline.empty() ? paragraph({board.headline + '.', lead_of(rest)})
-                                                       : paragraph({lead_of(board)});
-  out +=
-      (is_airy ? "\n" : "") + Table(board, columns, color).text() + wrapped(marks_explained, "  ", columns);
+  std::string out = !board.headline.empty() ? paragraph({board.headline + '.', lead_of(rest)})
+                                            : paragraph({lead_of(board)});
+  out += '\n' + Table(board, columns, color).text() + wrapped(marks_explained, "  ", columns);
   const bool has_few_rows = board.rows.size() <= most_rows_with_steps;
   Lines explained;
   if (steps == Steps::all || board.effects.empty() || (has_few_rows && board.axes.size() == 1))
@@ -302,8 +295,7 @@ std::string text(const Board& board, std::size_t columns, Color color, Steps ste
   const bool has_steps = !std::ranges::all_of(explained, &std::string::empty);
   if (steps == Steps::all || !has_steps)
     explained.insert(explained.begin(), board.effects.begin(), board.effects.end());
-  const Lines notes = closing_notes(board);
-  return out + paragraph(explained) + paragraph(is_airy ? notes : Lines{lead_of({.sentences = notes})});
+  return out + paragraph(explained) + paragraph(closing_notes(board));
 }
 
 }  // namespace nines::analysis::board

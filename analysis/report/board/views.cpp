@@ -14,15 +14,11 @@ std::string lead_of(const Board& board) {
   return lead;
 }
 
-std::string as_opening(const std::string& label) {
-  const std::size_t end = label.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
-  return end != std::string::npos && label[end] == ' ' ? capitalized(label) : label;
-}
-
 std::string step_said(const Row& row) {
-  return row.step ? as_opening(row.label) + ": " + row.step->price + " more than " + row.step->than + ". " +
-                        row.step->effect
-                  : "";
+  if (!row.step) return {};
+  const Step& step = *row.step;
+  const std::string other = step.than == step.from ? '\'' + step.from + '\'' : "it would " + step.than;
+  return "The design '" + row.label + "' costs " + step.price + " more than " + other + ". " + step.effect;
 }
 
 std::vector<std::string> closing_notes(const Board& board) {

@@ -13,16 +13,14 @@ namespace nines::analysis::board {
 enum class Steps : std::uint8_t { few, all };
 
 std::string text(const Board& board, std::size_t columns, Color color, Steps steps = Steps::few);
-bool has_blank_lines(const Board& board);  // A long board has none, so that it fits on a screen.
 std::string markdown(const Board& board);
 
 std::string json(const Board& board);
 Board board_from(const std::string& json);  // Throws nlohmann::json::exception if it has another shape.
 
 // The parts that the views share.
-std::string lead_of(const Board& board);           // The headline and its sentences as one paragraph.
-std::string as_opening(const std::string& label);  // With a capital, unless it begins with a name or a key.
-std::string step_said(const Row& row);             // Empty without a step.
+std::string lead_of(const Board& board);  // The headline and its sentences as one paragraph.
+std::string step_said(const Row& row);    // Empty without a step.
 std::vector<std::string> closing_notes(const Board& board);
 
 }  // namespace nines::analysis::board

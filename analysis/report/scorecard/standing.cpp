@@ -1,6 +1,7 @@
 #include "analysis/report/scorecard/standing.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <functional>
 #include <limits>
@@ -39,15 +40,24 @@ Ahead less_by(Margin margin, double first, double second) {
 
 Ahead both(Ahead one, Ahead other) { return static_cast<Ahead>(static_cast<unsigned>(one) | static_cast<unsigned>(other)); }
 
-// "if a zone is destroyed"
-std::string condition_of(const ScoreRow& row) {
-  std::string noun = with_nouns(row.title, {}, {});
-  const std::string verb(row.loss.value().verb);
-  const bool are_many = noun == "data" || noun.starts_with("all ");
-  return "if " + (are_many ? noun : "a " + noun) + (verb == "fails" ? " " : are_many ? " are " : " is ") + verb;
+// "all requests fail for 6.9 h instead of 15 min"
+std::string longer_failure_said(const LossOutcome& is, const LossOutcome& could) {
+  constexpr double all = 0.995;
+  const std::string own = failing_said(is, is.share < all ? " of the requests fail" : " requests fail");
+  if (is.share >= all && could.share >= all) return own + " instead of " + time_said(could.seconds);
+  return own + ", whereas in the other design " + failing_said(could, " fail");
 }
 
 }  // namespace
+
+std::string condition_of(const ScoreRow& row, const std::string& title) {
+  const std::string verb(row.loss.value().verb);
+  if (verb.empty()) return "if an operator error or a bug occurs";
+  std::string noun = title.empty() ? with_nouns(row.title, {}, {}) : title.substr(0, title.rfind(' ' + verb));
+  noun.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(noun.front())));
+  const bool are_many = noun.starts_with("all ");
+  return "if " + (are_many || noun == "data" ? noun : "a " + noun) + (verb == "fails" ? " " : are_many ? " are " : " is ") + verb;
+}
 
 DesignStanding::DesignStanding(const Metrics& metrics, DesignVerdict::Kind verdict, std::string_view cluster) : verdict_(verdict) {
   const auto numbers = [](double first, double second, double third) {
@@ -121,9 +131,7 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
       clauses.emplace_back(HUGE_VAL, condition_of(row) + (std::isinf(is.lost_s) ? ", it can lose all data" : ", it loses " + lost_said(is) + " of data") +
                                          " instead of " + lost_said(could));
     else if (ahead_in(r, chosen, other) == Ahead::second)
-      clauses.emplace_back(row.loss->verb == "fails" ? more_s : 1, condition_of(row) + ", " +
-                                                                       failing_said(is, is.share < 0.995 ? " of the requests fail" : " requests fail") +
-                                                                       " instead of " + failing_said(could, ""));
+      clauses.emplace_back(row.loss->verb == "fails" ? more_s : 1, condition_of(row) + ", " + longer_failure_said(is, could));
   }
   std::ranges::stable_sort(clauses, std::greater(), &std::pair<double, std::string>::first);
   // One clause on lost data is followed by the longest outage, so that a short answer has both.
@@ -162,8 +170,8 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   constexpr std::size_t most = 2;
   const std::vector<std::string> all = given_up(chosen, other);
   std::string words;
-  for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : "; ") + all[i];
-  return all.size() > most ? words + " (" + std::to_string(most) + " of " + std::to_string(all.size()) + " differences)" : words;
+  for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : ". ") + capitalized(all[i]);
+  return all.size() > most ? words + ". It has " + number_of(all.size() - most, "more drawback", "more drawbacks") : words;
 }
 
 std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<const DesignStanding> rivals) {
@@ -181,7 +189,7 @@ std::string less_safe_said(const DesignStanding& chosen, const DesignStanding& o
   const std::string clauses = given_up_said(chosen, other);
   if (clauses.empty()) return {};
   const bool gains_more = given_up(other, chosen).size() > given_up(chosen, other).size();
-  return (gains_more ? "in some ways less safe than " : "less safe than ") + name_of_other + ": " + clauses;
+  return (gains_more ? "in some ways less safe than " : "less safe than ") + name_of_other + ". " + clauses;
 }
 
 void Shortlist::add(std::uint64_t design, DesignStanding standing) {

@@ -53,7 +53,10 @@ std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<
 // Of designs that tie in cost, in the order of their ranks: the first one, unless a later one is safer.
 std::size_t safest_of(std::span<const DesignStanding> tied);
 
-// "less safe than NAME: if a zone fails, ...", or nothing.
+// "if a zone is destroyed", for a row about a failure. The `title` of a score supplies the nouns of its product and its places.
+std::string condition_of(const ScoreRow& row, const std::string& title = {});
+
+// "less safe than NAME. If a zone fails, ...", or nothing.
 std::string less_safe_said(const DesignStanding& chosen, const DesignStanding& other, const std::string& name_of_other);
 
 // The designs that are not ruled out and that no other design beats. The order in which they are added can decide between near ties.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <span>
 #include <string>
 #include <utility>
@@ -30,8 +31,6 @@ namespace nines::scenarios {
 namespace {
 
 using analysis::AnswerLine;
-
-constexpr std::size_t most_lines_below_a_board = 15;
 
 std::string brief_cost_words(const Advice& advice) {
   const Candidate& choice = advice.choice.value();
@@ -106,13 +105,11 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   lines.assume(all_assumptions(advice, figures));
   if (!advice.fits)
     for (const Reason& way : advice.ways_out) lines.add({way.subject, with_options(way)});
-  const std::vector<std::string> files = answer.next;
-  lines.fit_into(answer, whole.board ? most_lines_below_a_board : analysis::most_lines_of_an_advice);
+  lines.fit_into(answer, std::numeric_limits<std::size_t>::max());
   if (whole.board) {
     answer.board = brief_board(whole);
     answer.spacing = analysis::ShortAnswer::Spacing::before_tables;
   }
-  answer.next = files;  // They never give way.
   return reworded(std::move(answer), {.has_own_sites = advice.needs.has_own_sites()});
 }
 

@@ -81,7 +81,7 @@ bool lacks_one_machine(const Advice& advice) {
 
 std::string needed_said(const Needs& needs) {
   const std::string with_margin = load_amount(needs.least_capacity(), needs), peak = load_amount(needs.peak(), needs);
-  return peak + " at peaks" + (with_margin == peak ? "" : ", " + with_margin + " with the safety margin");
+  return peak + " at peaks" + (with_margin == peak ? "" : ", or " + with_margin + " with the safety margin");
 }
 
 std::string worst_failure_said(const analysis::Scorecard& card) {
@@ -93,17 +93,17 @@ std::string worst_failure_said(const analysis::Scorecard& card) {
   if (!worst.loss) return {};
   const auto called = [](const analysis::Score& score) {
     const double per_year = score.loss.value().per_year;
-    std::string title = score.title;
-    title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
-    return title + (per_year > 0 ? " (" + analysis::frequency_said(per_year) + ")" : "");
+    return analysis::condition_of(*score.row, score.title) + (per_year > 0 ? " (" + analysis::frequency_said(per_year) + ")" : "");
   };
   const auto failing = [](const analysis::LossOutcome& loss) {
     return failing_said(loss, loss.share < 0.995 ? " of the requests fail" : " requests fail");
   };
-  std::string words = called(worst) + ", with " + analysis::lost_work_said(worst.loss->lost_s) + ". " + analysis::capitalized(failing(*worst.loss));
+  const double lost_s = worst.loss->lost_s;
+  const std::string lost = lost_s <= 0 ? "no" : std::isfinite(lost_s) ? "up to " + analysis::time_said(lost_s) + " of" : "all";
+  std::string words = called(worst) + ", " + lost + " data is lost and " + failing(*worst.loss);
   const analysis::Score longest = std::ranges::max(card, {}, [&](const analysis::Score& score) { return std::get<1>(weight(score)); });
   if (longest.loss && std::get<1>(weight(longest)) > std::get<1>(weight(worst)))
-    words += ". Longest outage: " + called(longest) + ", and " + failing(*longest.loss);
+    words += ". " + analysis::capitalized(called(longest)) + ", " + failing(*longest.loss) + ", which is the longest outage";
   return words;
 }
 
@@ -159,7 +159,7 @@ std::string choice_gives_up(const Advice& advice) {
     if (!analysis::safest_rival(own, {&rival, 1})) continue;
     std::string name = analysis::plain(one->title);
     name.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(name.front())));
-    return less_safe_said(own, rival, name);
+    return less_safe_said(own, rival, '\'' + name + '\'');
   }
   return {};
 }

@@ -23,7 +23,7 @@ analysis::Metrics scorecard_metrics(const Candidate& design, const Needs& needs)
 // The scorecards of the choice and of the other designs that the advice names, side by side. Its key is "options".
 analysis::Sheet options_sheet(const Advice& advice);
 
-// "less safe than a standby: if a region is destroyed, ...". Empty if no alternative that meets the requirements is safer.
+// "less safe than 'a standby'. If a region is destroyed, ...". Empty if no alternative that meets the requirements is safer.
 std::string choice_gives_up(const Advice& advice);
 inline constexpr const char* gives_up_figure = "Trade-off";  // Of the line that says so.
 
@@ -39,7 +39,7 @@ analysis::DesignVerdict without_misses(analysis::DesignVerdict verdict);
 // Whether the search has looked for a single machine in vain.
 bool lacks_one_machine(const Advice& advice);
 inline constexpr const char* no_single_machine = "No machine type in this search is large enough to run everything on one machine.";
-std::string needed_said(const Needs& needs);  // "24/s at peaks, 36.9/s with the safety margin"
+std::string needed_said(const Needs& needs);  // "24/s at peaks, or 36.9/s with the safety margin"
 // The failure that loses the most data, and the one that fails the most requests. Empty if there is none.
 std::string worst_failure_said(const analysis::Scorecard& card);
 

@@ -57,8 +57,8 @@ std::string manual_work_said(const Scenario& scenario, std::size_t cluster) {
   else if (operations.standby && operations.standby->kind != Standby::Kind::cold)
     work.emplace_back("switch to the standby");
   else if (scenario.topology.regions.size() < 3)
-    work.push_back("rebuild after a lost " + region);
-  return fmt::format("{}", fmt::join(work, "; "));
+    work.push_back("rebuild if a " + region + " is lost");
+  return analysis::listed(work);
 }
 
 std::string region_said(const Scenario& scenario, const std::string& name) {

@@ -127,12 +127,14 @@ std::string BatchSummary::title() const {
   const auto leaves_out = [](const BatchAnswer& answer) { return !answer.verdict.scope.left_out.empty(); };
   const auto partial = std::ranges::count_if(answers_, leaves_out);
   const std::string scope = partial > 0 ? fmt::format(" ({} only partly judged)", partial) : "";
-  return fmt::format("{}: {}{}", analysis::counted(files_->files.size(), "scenarios"), fmt::join(parts, ", "), scope);
+  const std::string scenarios = analysis::counted(files_->files.size(), "scenarios");
+  if (parts.size() == 1 && counts_.contains("not_judged") && scope.empty()) return scenarios + ", with no requirements to check";
+  return fmt::format("{}: {}{}", scenarios, fmt::join(parts, ", "), scope);
 }
 
 std::vector<std::string> BatchSummary::notes() const {
   std::vector<std::string> all;
-  if (counts_.contains("not_judged")) all.emplace_back("A scenario is not judged if it has no requirements (expect:).");
+  if (counts_.contains("not_judged")) all.emplace_back("To get a verdict on a scenario that is not judged, add requirements under 'expect:'.");
   if (currencies_.size() > 1)
     all.push_back("Prices are in " + analysis::listed({currencies_.begin(), currencies_.end()}) + ". Use --currency to convert them to one currency.");
   for (std::string& sentence : skipped_said(*files_)) all.push_back(std::move(sentence));

@@ -10,7 +10,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "analysis/report/board/views.hpp"
 #include "analysis/stats/known_metrics.hpp"
 
 namespace nines::scenarios::board {
@@ -84,9 +83,9 @@ AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesi
 
   const auto [from, to] = pair_with(best);
   std::string words =
-      analysis::board::as_opening(exchange_said(*from, *to)) + ": " + effect_said(*from, *to, varied);
-  if (to->is_ruled_out()) words += " (" + objection_to(*to) + ')';
-  words += '.' + held_back_said(*from, *to);
+      "With " + exchange_said(*from, *to) + ", the design " + effect_said(*from, *to, varied) + '.';
+  if (to->is_ruled_out()) words += " It is ruled out (" + objection_to(*to) + ").";
+  words += held_back_said(*from, *to);
   return {std::move(words), from == &anchor ? to : from, spread_of(line)};
 }
 

@@ -187,7 +187,8 @@ TEST_F(DefaultChecks, EachRowOfTheTableIsOneLineOf80Columns) {
   analysis::Book book;
   put_verdict(gate(base, head, {}), base, head, book);
   analysis::AnswerTable table = book.answer.table;
-  EXPECT_THAT(table.notes, Contains("Capabilities (2 of 2): starting process instances (in the table), completing jobs."));
+  EXPECT_THAT(table.notes, Contains("The row 'Capabilities (2 of 2)' refers to starting process instances and completing jobs. "
+                                    "It shows the figures for starting process instances."));
   table.notes.clear();
   EXPECT_EQ(text(table, 80), text(table, 200));
 }

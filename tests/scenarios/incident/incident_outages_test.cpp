@@ -53,7 +53,7 @@ constexpr const char* etcd = "profile: etcd-3.6, brokers: 5, partitions: 1, load
 // The answer was "Outage none", and it described the recovery from the first fault.
 TEST(PartialOutage, NamesThePartitionsThatLoseTheirQuorumWithTheSecondFault) {
   const History h(ranges, "{length: 3min, script: [{at: 20s, fault: stop, on: broker-0}, {at: 1min, fault: stop, on: broker-1}]}");
-  EXPECT_EQ(h.line("Outage"), "2 of 6 ranges stop for 2 min, starting at 1:00 and lasting to the end (numbers 1 and 6)");
+  EXPECT_EQ(h.line("Outage"), "ranges 1 and 6 (of 6) stop for 2 min, starting at 1:00 and lasting to the end");
   EXPECT_EQ(h.line("Recovery"), "not back to normal by the end");
   EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)), HasSubstr("At 0:20 broker cluster/0 crashes, for good."));
 
@@ -83,17 +83,15 @@ TEST(RequestsOfAnIncident, CountEachFailureOnceIfSomeTimesAreWorseThanOthers) {
 TEST(PartialOutage, NewInstancesGoToThePartitionsThatWork) {
   const History h("profile: zeebe-8.9, brokers: 6, partitions: 6, load: {processInstances: 10/s}",
                   "{length: 2min, script: [{at: 20s, fault: stop, on: broker-0}, {at: 20s, fault: stop, on: broker-1}]}");
-  EXPECT_THAT(h.line("Outage"), ContainsRegex("^2 of 6 partitions stop for .*; new instances go to the others"));
+  EXPECT_THAT(h.line("Outage"), ContainsRegex("^partitions [1-6] and [1-6] \\(of 6\\) stop for .*\\. New instances go to the other partitions"));
 }
 
 // The first timeouts come 30 s after the fault, so the ten seconds after it looked normal.
 TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
   const History h(ranges + std::string(", raft: {hungDiskStopsHeartbeats: false}"),
                   "{length: 4min, script: [{at: 20s, fault: hung-disk, on: broker-1, for: 150s}]}");
-  EXPECT_THAT(
-      h.line("Outage"),
-      ContainsRegex(
-          "^1[5-9] % of the writes fail for .*, and 1 of 6 ranges is unresponsive \\(number 2\\), because a leader or its disk hangs$"));
+  EXPECT_THAT(h.line("Outage"),
+              ContainsRegex("^1[5-9] % of the writes fail for .*, and range 2 \\(of 6\\) is unresponsive, because a leader or its disk hangs$"));
   EXPECT_THAT(h.line("Recovery"), ContainsRegex("^back to normal only .* the end of the fault$"));
   const Film film = film_of(h.scenario, h.played);
   EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(),
@@ -188,7 +186,8 @@ TEST(ScriptedFollower, NeedsAPlaceApartFromTheLeader) {
   EXPECT_EQ(History(ranges, "{length: 5s, script: [{at: 1s, on: follower, fault: zone-outage}]}").played.incident.script.at(0).on.at(0),
             "us-east-1/b");
   EXPECT_THAT(read(ranges, "incidents: {it: [{at: 1s, fault: region-outage, on: follower}]}").error().at(0).what, HasSubstr("in one region"));
-  EXPECT_THAT(read(ranges, "incidents: {it: [{at: 1s, fault: cut, on: [follower, follower]}]}").error().at(0).what, HasSubstr("two different elements"));
+  EXPECT_THAT(read(ranges, "incidents: {it: [{at: 1s, fault: cut, on: [follower, follower]}]}").error().at(0).what,
+              HasSubstr("two different elements"));
 }
 
 TEST(OneWayCut, NamesItsDirection) {

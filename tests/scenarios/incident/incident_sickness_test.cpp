@@ -129,7 +129,7 @@ TEST(SickBroker, AFullDiskOfCamundaStopsOnlyThePartitionThatItLeads) {
   EXPECT_NEAR(h.completed(11s, 50s), 1, 0.01);
   EXPECT_EQ(h.played.phases.at(1).of.partitions[1].completed, 0U);
   EXPECT_GT(h.played.phases.back().of.partitions[1].completed, 1000U);
-  EXPECT_THAT(h.line("Outage"), HasSubstr("1 of 3 partitions stops for 40 s"));
+  EXPECT_THAT(h.line("Outage"), HasSubstr("(of 3) stops for 40 s"));
   EXPECT_FALSE(html(film_of(h.scenario, h.played)).empty());
 }
 
