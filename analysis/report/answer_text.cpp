@@ -74,15 +74,13 @@ std::string text(const ShortAnswer& answer, std::size_t columns, Color color) {
   }
   using enum ShortAnswer::Spacing;
   if (answer.board) out += board::text(*answer.board, columns, color, answer.spacing == all ? board::Steps::all : board::Steps::few);
-  const bool is_airy = answer.spacing == all || (answer.board && has_blank_lines(*answer.board));
-  if (answer.board && !answer.sentences.empty() && is_airy) out += '\n';
+  if (answer.board && !answer.sentences.empty()) out += '\n';
   for (const std::string& sentence : answer.sentences) out += wrapped(sentence, "", columns);
-  const auto part = [](const std::string& lines, bool has_blank_line) { return lines.substr(has_blank_line || lines.empty() ? 0 : 1); };
-  out += part(labelled_lines(answer.lines, columns, color), is_airy) + part(text(answer.losses, columns), answer.spacing != none) + text(answer.table, columns);
+  out += labelled_lines(answer.lines, columns, color) + text(answer.losses, columns) + text(answer.table, columns);
   if (answer.next.empty()) return out;
   std::string next;
   for (const std::string& one : answer.next) next += (next.empty() ? "" : "      ") + one;
-  if (is_airy) out += '\n';
+  out += '\n';
   if (width(next) <= columns) return out + next + '\n';
   for (const std::string& one : answer.next) out += one + '\n';  // Commands stay whole: they are copied.
   return out;

@@ -17,26 +17,12 @@
 namespace nines::analysis {
 namespace {
 
-constexpr std::size_t usual_columns = 80;
 constexpr std::size_t longest_verdict = 64;  // One line. More requirements are counted instead of listed.
-
-std::size_t height_without_alarms(ShortAnswer answer) {
-  answer.alarms.clear();
-  const std::string all = text(answer, usual_columns, Color::off);
-  return static_cast<std::size_t>(std::count(all.begin(), all.end(), '\n'));
-}
 
 std::string with_commas(const std::vector<std::string>& items) {
   std::string words;
   for (const std::string& item : items) words += (words.empty() ? "" : ", ") + item;
   return words;
-}
-
-// Names the first `named`, and counts the others.
-AnswerLine assumed_line(std::vector<std::string> assumptions, std::size_t named) {
-  const std::size_t others = assumptions.size() - named;
-  assumptions.resize(named);
-  return {.figure = "Assumed", .words = with_commas(assumptions) + (others > 0 ? ", and " + grouped(others) + " more" : "")};
 }
 
 void add_once(std::string item, std::vector<std::string>& items) {
@@ -45,35 +31,11 @@ void add_once(std::string item, std::vector<std::string>& items) {
 
 }  // namespace
 
-void BriefLines::add(AnswerLine line, Need need) {
-  if (line.mark == AnswerLine::Mark::bad) need = Need::always;
-  if (!line.words.empty()) lines_.emplace_back(std::move(line), need);
-}
+void BriefLines::add(AnswerLine line, Need) { add_line(std::move(line), lines_); }
 
-void BriefLines::fit_into(ShortAnswer& answer, std::size_t most_lines, const std::string& short_title) const {
-  auto kept = lines_;
-  std::size_t named = assumptions_.size();
-  const auto is_too_long = [&] {
-    answer.lines.clear();
-    for (const auto& one : kept) answer.lines.push_back(one.first);
-    add_line(assumed_line(assumptions_, named), answer.lines);
-    return height_without_alarms(answer) > most_lines;
-  };
-  const auto leave_out = [&](Need need) {
-    for (std::size_t i = kept.size(); i-- > 0;)
-      if (kept[i].second == need && is_too_long()) kept.erase(kept.begin() + static_cast<std::ptrdiff_t>(i));
-  };
-  const auto shorten_assumptions = [&](std::size_t lines) {
-    while (named > 1 && is_too_long() && width(assumed_line(assumptions_, named).words) > lines * longest_verdict) --named;
-  };
-  if (is_too_long() && !short_title.empty() && width(answer.title) > usual_columns) answer.title = short_title;
-  if (is_too_long()) answer.spacing = ShortAnswer::Spacing::before_tables;
-  leave_out(Need::useful);
-  shorten_assumptions(2);
-  if (is_too_long()) answer.spacing = ShortAnswer::Spacing::none;
-  shorten_assumptions(1);
-  leave_out(Need::important);
-  if (is_too_long()) answer.next.clear();
+void BriefLines::fit_into(ShortAnswer& answer, std::size_t) const {
+  answer.lines = lines_;
+  add_line({.figure = "Assumed", .words = with_commas(assumptions_)}, answer.lines);
 }
 
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
@@ -116,6 +78,47 @@ std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Sub
     all.emplace_back("storage size");
   if (cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("1 task per instance");
   return all;
+}
+
+AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subject, ScoreDetail detail) {
+  const Subject::Cluster& cluster = figures.cluster;
+  const bool says_all = detail == ScoreDetail::whole;
+  std::vector<std::string> sentences, all;
+  // The whole answer has a line of its own for this share.
+  if (const Metric* assumed = figures.find(named::downtime_assumed); !says_all && assumed_said(assumed))
+    sentences.push_back(fixed(100 * assumed->value.value_or(0), 0) + " % of the downtime rests on estimated failure rates or durations");
+  if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back(plain(subject.on_call) + " on-call staff");
+  if (subject.clients != Subject::Clients::anywhere)
+    all.push_back(std::string("clients ") + (subject.clients == Subject::Clients::inside ? "inside" : "outside") +
+                  (cluster.regions.size() > 1 ? " the regions" : " the region"));
+  if (has_assumed_split(cluster)) all.emplace_back("an even split of the load");
+  if (const auto& retention = cluster.disasters.retention; retention && !retention->kept_s)
+    all.push_back("backups kept for over " + time_said(retention->needed_s));
+  if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("{broker}s pinned to zones"));
+  if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the scheduler's median layout");
+  if (subject.keeps_programs_apart) all.emplace_back("the pods of each service on different nodes");
+  const Metric* healthy = figures.find(named::throughput_healthy);
+  if (healthy != nullptr && cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("one task per process instance");
+  if (!all.empty()) sentences.push_back("the figures assume " + listed(all));
+
+  std::vector<std::string> estimated;
+  const auto is_guessed = [](Grounds grounds) { return grounds == Grounds::assumed || grounds == Grounds::unknown; };
+  if (says_all && cluster.is_keep_alive_assumed) estimated.emplace_back("the clients' keep-alive time");
+  if (says_all && (figures.find("loss.zone.database") != nullptr || figures.find("loss.region.database") != nullptr))
+    estimated.emplace_back("the database's failover time");
+  if (says_all && cluster.evidence && is_guessed(cluster.evidence->elections)) estimated.emplace_back("the election time");
+  if (healthy != nullptr) {
+    if (cluster.evidence && is_guessed(cluster.evidence->capacity)) estimated.emplace_back("the throughput");
+    const bool is_tight = healthy->value.value_or(0) < 2 * cluster.demand_per_s;
+    if (const auto& limit = healthy->binding;
+        (says_all || is_tight) && limit && limit->resource == workload::Resource::secondary_storage && !limit->place.empty())
+      estimated.emplace_back("the size of the secondary storage");
+  }
+  if (!estimated.empty()) sentences.push_back(listed(estimated) + (estimated.size() == 1 ? " is an estimate" : " are estimates"));
+
+  AnswerLine line{.figure = says_all ? "Assumptions" : "Assumed", .words = {}};
+  for (const std::string& sentence : sentences) line.words += line.words.empty() ? sentence : ". " + capitalized(sentence);
+  return line;
 }
 
 }  // namespace nines::analysis

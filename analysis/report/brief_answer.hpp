@@ -9,27 +9,22 @@
 
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/detail/verdict.hpp"
+#include "analysis/report/scorecard/views.hpp"
 
 namespace nines::analysis {
-
-inline constexpr std::size_t most_lines_of_a_run = 24, most_lines_of_an_advice = 24;
 
 // Lines in the order in which they are read.
 class BriefLines {
  public:
-  // If the answer is too long, lines of the highest level are left out first, from the last one upwards.
   enum class Need : std::uint8_t { always, important, useful };
+  void add(AnswerLine line, Need need = Need::always);  // A line without words is ignored.
 
-  void add(AnswerLine line, Need need = Need::always);  // A line with a mark for bad news is always kept. One without words is ignored.
+  void assume(std::vector<std::string> assumptions) { assumptions_ = std::move(assumptions); }  // For the last line.
 
-  void assume(std::vector<std::string> assumptions) { assumptions_ = std::move(assumptions); }  // For the last line. The first ones matter most.
-
-  // Gives `answer` its lines, and shortens it to `most_lines` of the usual width if it can. Alarms do not count. The title and blank lines give way
-  // first, then the last assumptions and the lines that are not always needed, and at last `next`.
-  void fit_into(ShortAnswer& answer, std::size_t most_lines, const std::string& short_title = {}) const;
+  void fit_into(ShortAnswer& answer, std::size_t most_lines) const;  // Replaces its lines.
 
  private:
-  std::vector<std::pair<AnswerLine, Need>> lines_;
+  std::vector<AnswerLine> lines_;
   std::vector<std::string> assumptions_;
 };
 
@@ -40,5 +35,7 @@ ShortAnswer brief_answer(const Report& report, std::vector<std::string> next);
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&));
 // What the figures of a cluster take for granted, in a few words each.
 std::vector<std::string> assumptions_of(const ClusterFigures& figures, const Subject& subject);
+// The same in sentences. A brief answer names the main assumptions and those that matter for this design. It has no words if there are none.
+AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subject, ScoreDetail detail);
 
 }  // namespace nines::analysis

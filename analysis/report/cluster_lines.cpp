@@ -45,6 +45,12 @@ std::optional<ThroughputLeft> throughput_left(const ClusterFigures& figures) {
   return least;
 }
 
+// Whether the scorecard has a row for this throughput.
+bool has_own_row(const ThroughputLeft& left, const ClusterFigures& figures) {
+  const bool is_site_a_hall = figures.places.zone == std::string_view(own_places.zone) && figures.cluster.zones == figures.cluster.regions.size();
+  return (left.place == figures.places.zone || (is_site_a_hall && left.place == figures.places.region)) && left.stopped.empty();
+}
+
 // Lists `all` and the capabilities. Of more than two it names the first.
 std::string with_functions(std::vector<std::string> all, const std::vector<std::string>& capabilities) {
   if (!capabilities.empty()) all.push_back(function_called(capabilities.front()));
@@ -164,9 +170,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   const auto number_for = [&](double per_s) { return rate_number(bytes > 0 ? per_s * bytes / 1e6 : per_s); };
   line.words = load_said(*healthy, bytes, figures.cluster.commands);
   std::optional<ThroughputLeft> left = throughput_left(figures);
-  const bool is_site_a_hall = figures.places.zone == std::string_view(own_places.zone) && figures.cluster.zones == figures.cluster.regions.size();
-  if (left && !says_all && (left->place == figures.places.zone || (is_site_a_hall && left->place == figures.places.region)) && left->stopped.empty())
-    left.reset();  // The scorecard has a row for it.
+  if (left && !says_all && has_own_row(*left, figures)) left.reset();
   if (left && left->stopped.empty()) {
     const std::string number = number_for(left->per_s);
     line.words += ", " + (number == number_for(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
@@ -191,6 +195,22 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   return line;
 }
 
+std::string brief_throughput_words(const ClusterFigures& figures) {
+  const auto healthy = figures.value(named::throughput_healthy);
+  if (!healthy) return {};
+  const Subject::Cluster& cluster = figures.cluster;
+  const auto load = [&](double per_s) { return load_said(per_s, cluster.command_bytes, cluster.commands); };
+  const auto number_for = [&](double per_s) { return rate_number(cluster.command_bytes > 0 ? per_s * cluster.command_bytes / 1e6 : per_s); };
+  std::string words = load(*healthy) + " when healthy";
+  if (cluster.demand_per_s > 0)
+    words += " (" + number_for(cluster.demand_per_s) + (cluster.is_load_assumed ? " assumed to be needed" : " needed") +
+             (cluster.peak_per_s > 0 ? ", " + number_for(cluster.peak_per_s) + " at peaks)" : ")");
+  const std::optional<ThroughputLeft> left = throughput_left(figures);
+  if (!left) return words;
+  if (!left->stopped.empty()) return words + "; after a " + left->place + " fails, " + left->stopped.substr(0, left->stopped.find(';'));
+  return has_own_row(*left, figures) ? words : words + "; " + load(left->per_s) + " after a " + left->place + " fails";
+}
+
 AnswerLine extrapolation_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Extrapolated", .words = {}};
   const Metric* healthy = figures.find(named::throughput_healthy);
@@ -203,24 +223,25 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
 
 std::string recovery_words(double seconds) {
   constexpr double day = 86400;
-  return time_said(seconds < 3 * day ? seconds : std::round(seconds / day) * day) + " to recover";
+  return "recovery takes " + time_said(seconds < 3 * day ? seconds : std::round(seconds / day) * day);
 }
 
 std::string data_lost_with(const Subject::Cluster& cluster) {
   if (cluster.site_losses_per_year <= 0) return {};
-  const std::string all = cluster.may_keep_data ? "all data can be lost" : "all data lost";
-  const std::string lost = cluster.backup_every_s ? "up to " + time_said(*cluster.backup_every_s) + " of data lost"
-                                                  : all + (cluster.loses_backups ? " (backups too)" : " (no backup)");
-  return once_in(cluster.site_losses_per_year) + ": " + lost + (cluster.site_takes_s > 0 ? ", " + recovery_words(cluster.site_takes_s) : "");
+  const std::string all = cluster.may_keep_data ? "All data can be lost" : "All data is lost";
+  const std::string lost = cluster.backup_every_s ? "Up to " + time_said(*cluster.backup_every_s) + " of data is lost"
+                                                  : all + (cluster.loses_backups ? ", including the backups" : ", because there is no backup");
+  return once_in(cluster.site_losses_per_year) + ". " + lost + (cluster.site_takes_s > 0 ? ". " + capitalized(recovery_words(cluster.site_takes_s)) : "");
 }
 
 AnswerLine site_loss_line(const ClusterFigures& figures) {
   const Subject::Cluster& cluster = figures.cluster;
   const bool is_zone = cluster.regions.size() == 1 && cluster.site != cluster.regions.front();
+  const std::string lost = data_lost_with(cluster);
   return {.figure = is_zone                                                  ? "Zone lost"
                     : cluster.regions.size() > 1 && !cluster.is_part_of_site ? "Regions lost"
                                                                              : "Region lost",
-          .words = (cluster.regions.size() > 1 && cluster.site_losses_per_year > 0 ? plain(cluster.site) + ", " : "") + data_lost_with(cluster)};
+          .words = lost.empty() ? lost : (cluster.regions.size() > 1 ? "the loss of " + plain(cluster.site) : "this") + " happens " + lost};
 }
 
 std::string lost_work_said(double seconds) {
@@ -309,10 +330,12 @@ AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes) {
   for (const Metric& metric : *figures.metrics)
     if (metric.value && metric.name.starts_with(family)) shares.push_back(&metric);
   std::stable_sort(shares.begin(), shares.end(), [](const Metric* a, const Metric* b) { return *a->value > *b->value; });
+  std::vector<std::string> causes;
   for (std::size_t i = 0; i < std::min(most_causes, shares.size()) && *shares[i]->value >= (i == 0 ? 0.005 : 0.05); ++i)
-    line.words += (i == 0 ? "" : ", ") + faults_called(shares[i]->name.substr(family.size())) + ' ' + fixed(100 * *shares[i]->value, 0) + " %";
+    causes.push_back(faults_called(shares[i]->name.substr(family.size())) + " (" + fixed(100 * *shares[i]->value, 0) + " %)");
+  line.words = listed(causes);
   if (!line.words.empty() && shares.front()->origin == Origin::simulated && shares.front()->bound() != Bound::two_sided)
-    line.words += " (rough estimates from few outages)";
+    line.words += ". These are rough estimates from few outages";
   return line;
 }
 
@@ -320,11 +343,11 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   if (assumed == nullptr || assumed->value.value_or(0) < 0.005) return std::nullopt;
   constexpr double wide = 0.2;
   const bool is_rough = assumed->high.value_or(1) - assumed->low.value_or(0) > wide;
-  std::string words =
-      std::string("the failure rates or durations behind ") + (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
+  std::string words = (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
-  if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
-  return worded_line("Assumed", words + as_hint("; set your own in 'faults:' or use 'nines fit'"));
+  words += " rests on estimated failure rates or durations";
+  if (!assumed->detail.empty()) words += ", mainly those of " + assumed->detail;
+  return worded_line("Assumed", words + as_hint(". Set your own in 'faults:', or derive them with 'nines fit'"));
 }
 
 void add_line(AnswerLine line, std::vector<AnswerLine>& lines) {

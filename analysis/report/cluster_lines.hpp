@@ -41,11 +41,12 @@ AnswerLine layout_line(const ClusterFigures& figures);                     // Em
 enum class Limits : std::uint8_t { said, unsaid };                         // What limits the throughput, and what it assumes.
 // "268 instances/s, 240 after a zone fails; 100 needed"
 AnswerLine throughput_line(const ClusterFigures& figures, Limits limits = Limits::said);
+std::string brief_throughput_words(const ClusterFigures& figures);  // "266 instances/s when healthy (100 needed)"
 // What stops with a zone although the quorums remain: "the secondary storage and login".
 AnswerLine zone_takes_line(const ClusterFigures& figures);
 AnswerLine region_takes_line(const ClusterFigures& figures);
 AnswerLine extrapolation_line(const ClusterFigures& figures);
-AnswerLine site_loss_line(const ClusterFigures& figures);  // "once in 500 years: all data lost (no backup), 4 days to recover"
+AnswerLine site_loss_line(const ClusterFigures& figures);  // "this happens once in 500 years. All data is lost, ..."
 // "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...".
 AnswerLine recovery_line(const ClusterFigures& figures);
 AnswerLine retention_line(const ClusterFigures& figures);  // Whether the backups reach back before a mistake.
@@ -55,10 +56,10 @@ bool requires_recovery(const std::vector<Expectation>& requirements);
 
 // Losses of acknowledged writes: "once in 270 years, from all causes".
 AnswerLine data_loss_line(const ClusterFigures& figures);
-AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes);  // "major operator errors 23 %, lost regions 21 %"
+AnswerLine causes_line(const ClusterFigures& figures, std::size_t most_causes);  // "operator errors (23 %) and lost regions (21 %)"
 
 std::string service_level_words(double level, double missed_share);  // "99.95 % in 98 % of months"
-std::string recovery_words(double seconds);                          // "4 days to recover"
+std::string recovery_words(double seconds);                          // "recovery takes 4 days"
 
 std::string frequency_said(double per_year);                                   // "0.88 per year", "once in 40 years"
 std::string tolerated_said(double failures, const Subject::Cluster& cluster);  // "1 failed broker"

@@ -12,7 +12,7 @@ namespace {
 const char* grounds_said(Grounds grounds) {
   switch (grounds) {
     case Grounds::assumed: return "assumed, not measured";
-    case Grounds::published: return "from published tests";
+    case Grounds::published: return "based on published tests";
     case Grounds::measured: return "measured";
     case Grounds::unknown: break;
   }
@@ -70,8 +70,8 @@ AnswerLine evidence_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Evidence", .words = {}};
   if (!figures.cluster.evidence) return line;
   const auto [elections, capacity] = *figures.cluster.evidence;
-  line.words = elections == capacity ? std::string("elections and capacity ") + grounds_said(capacity)
-                                     : std::string("elections ") + grounds_said(elections) + "; capacity " + grounds_said(capacity);
+  line.words = elections == capacity ? std::string("election times and capacity are ") + grounds_said(capacity)
+                                     : std::string("election times are ") + grounds_said(elections) + ". The capacity is " + grounds_said(capacity);
   return line;
 }
 
@@ -85,9 +85,9 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
   const UnsyncedWrites& risk = *figures.cluster.unsynced;
   line.words =
       "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "most") + " replicas lose power";
-  if (risk.per_year > 0) line.words += ", about " + once_in(risk.per_year);
+  if (risk.per_year > 0) line.words += ". This happens about " + once_in(risk.per_year);
   const Wording remedy = wording_of(risk.remedy, risk.wording);
-  const char* const purpose = "; to prevent it, ";
+  const char* const purpose = ". To prevent it, ";
   line.set_words(line.words + (remedy.fact.empty() ? as_hint(purpose) : purpose) + remedy);
   if (!risk.needs_all) line.mark = AnswerLine::Mark::bad;
   return line;
@@ -98,19 +98,20 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   if (!figures.cluster.in_sync) return line;
   const InSyncFacts& facts = *figures.cluster.in_sync;
   line.words = std::string(facts.waits_for_all ? "a crash of any replica" : "a leader's crash") + " stalls writes for " + time_said(facts.stall_s) +
-               "; producers retry for " + exact_time_said(facts.deadline_s) +
-               (facts.deadline_s > facts.stall_s ? ", so they see a delay but no error; " : "; ") +
-               number_of(facts.controllers, "controller", "controllers") + (facts.are_controllers_apart ? " on separate machines" : " on the brokers");
+               ". Producers retry for " + exact_time_said(facts.deadline_s) + (facts.deadline_s > facts.stall_s ? ", so they see a delay but no error" : "");
   constexpr double buffer_bytes = 32 * 0x1p20;  // Kafka's ProducerConfig, buffer.memory.
   if (figures.cluster.demand_per_s * figures.cluster.command_bytes * facts.stall_s > buffer_bytes)
-    line.words += "; a Java producer above " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer during a stall and then blocks";
+    line.words +=
+        ". A Java producer that sends over " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer during a stall and then blocks";
+  line.words += ". The cluster runs " + number_of(facts.controllers, "controller", "controllers") +
+                (facts.are_controllers_apart ? " on separate machines" : " on the brokers");
   return line;
 }
 
 AnswerLine update_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Updates", .words = {}};
   if (const double wait_s = figures.cluster.assumed_readiness_s; wait_s > 0)
-    line.set_words("each broker is assumed to be ready " + time_said(wait_s) + " after it has joined" + as_hint("; set cluster.start.readyAfter"));
+    line.set_words("each broker is assumed to be ready " + time_said(wait_s) + " after it has joined" + as_hint(". To change this, set cluster.start.readyAfter"));
   return line;
 }
 
@@ -120,7 +121,7 @@ AnswerLine unsealing_line(const ClusterFigures& figures) {
   const auto [planned_s, unplanned_s, wait_s] = *figures.cluster.unsealing;
   line.words = "by hand: " + time_said(unplanned_s) + " after a crash" + (wait_s > 0 ? ", plus " + time_said(wait_s) + " until working hours" : "") +
                ", " + time_said(planned_s) + " after planned work (assumed)";
-  line.set_words(line.words + as_hint("; with auto-unseal, set 'cluster.unseal: auto'"));
+  line.set_words(line.words + as_hint(". If you use auto-unseal, set 'cluster.unseal: auto'"));
   return line;
 }
 

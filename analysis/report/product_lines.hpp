@@ -15,7 +15,7 @@ std::string groups_said(const Subject::Cluster& cluster);
 // The end of a title: " (Kafka's controllers only, not its data partitions)". Empty if the products are covered as a whole.
 std::string scope_said(std::span<const ProductWords> products);
 
-AnswerLine evidence_line(const ClusterFigures& figures);  // "elections measured; capacity assumed"
+AnswerLine evidence_line(const ClusterFigures& figures);  // "election times are measured. The capacity is ..."
 AnswerLine standby_line(const ClusterFigures& figures);
 AnswerLine power_loss_line(const ClusterFigures& figures);  // It has no words if writes are on disk before they are acknowledged.
 AnswerLine in_sync_line(const ClusterFigures& figures);     // What a crash does to writes, and where the controllers are.

@@ -72,6 +72,7 @@ class Writer {
       if (!has_several() && answer_.lines.size() == before_design) add_line(causes_line(clusters_.front(), 2), answer_.lines);
       add_assumed();
     }
+    add_each([&](const ClusterFigures& figures) { return assumptions_line(figures, subject_, ScoreDetail::whole); });
     add_each(update_line);
     add_each(evidence_line);
     add_each(extrapolation_line);
@@ -81,35 +82,21 @@ class Writer {
   }
 
   ShortAnswer write_brief(std::vector<std::string> next) {
-    using enum BriefLines::Need;
     answer_.next = std::move(next);
     if (!begin(ScoreDetail::brief)) return std::move(answer_);
-    BriefLines brief;
-    const auto keep = [&](BriefLines::Need need) {
-      for (AnswerLine& line : std::exchange(answer_.lines, {})) brief.add(std::move(line), need);
-    };
-    const std::size_t rows_of_topics = add_topics(most_topics_in_brief);
-    // The scorecard is never cut, and neither is a line that an option or a requirement asks for.
+    add_topics(most_topics_in_brief);
     if (requires_metric(named::uptime_promise)) add_each([&](const ClusterFigures& figures) { return promised_level(figures); });
     if (requires_recovery(report_.expectations)) add_each(recovery_line);
     add_each([](const ClusterFigures& figures) { return AnswerLine{"Clients", figures.cluster.short_clients}; });
     add_each(standby_line);
-    keep(always);
     add_each([](const ClusterFigures& figures) {
       AnswerLine line = retention_line(figures);
       return line.mark == AnswerLine::Mark::bad ? line : AnswerLine{};
     });
-    // Such a line that is marked as bad is always kept.
     for (const auto line : {power_loss_line, zone_takes_line, region_takes_line, unsealing_line, update_line}) add_each(line);
-    keep(important);
     add_weakest_function();
-    keep(requires_metric("capability.") ? always : useful);
-    brief.assume(assumptions_of(most_assumed(), subject_));
-    // The limit is that of one cluster. The whole counts as one more, and the lines of options displace no others.
-    std::size_t most_lines = (clusters_.size() + (has_several() ? 1 : 0)) * most_lines_of_a_run + rows_of_topics;
-    if (!total_text(report_.metrics).empty()) most_lines += 2;
-    if (subject_.asked_level) ++most_lines;
-    brief.fit_into(answer_, most_lines, short_title());
+    add_each(extrapolation_line);
+    add_line(assumptions_line(most_assumed(), subject_, ScoreDetail::brief), answer_.lines);
     return std::move(answer_);
   }
 
@@ -139,12 +126,9 @@ class Writer {
     return true;
   }
 
-  // Returns the number of lines.
-  std::size_t add_topics(std::size_t most) {
-    const std::size_t before = answer_.lines.size();
+  void add_topics(std::size_t most) {
     for (const ClusterFigures& figures : clusters_)
       for (AnswerLine& line : topic_lines(figures, report_.expectations, most)) answer_.lines.push_back(std::move(line));
-    return answer_.lines.size() - before;
   }
 
   void add_left_out(ScoreDetail detail) {
@@ -179,6 +163,7 @@ class Writer {
       if (metric == named::uptime_all && !score.is_known && !subject_.nothing_fails && report_.provenance.replications == 0 &&
           figures.find(named::quorum_fraction) == nullptr)
         score.words = "not known yet: no replication has finished";
+      if (detail == ScoreDetail::brief && score.is_known) reword_for_brief(figures, score);
       if (detail == ScoreDetail::brief || !score.is_known) continue;
       // A brief answer has these details under "Assumed", or leaves them to `nines cost`.
       if (metric == named::cost_month && !subject_.price.empty()) score.words = plain(subject_.price + ' ' + subject_.price_of);
@@ -187,12 +172,12 @@ class Writer {
     return card;
   }
 
-  // The title without the name of the only region.
-  std::string short_title() const {
-    if (subject_.clusters.size() != 1 || subject_.clusters.front().regions.size() != 1) return {};
-    const std::string place = " of " + plain(subject_.clusters.front().regions.front());
-    const std::size_t at = answer_.title.rfind(place);
-    return at == std::string::npos ? "" : std::string(answer_.title).erase(at, place.size());
+  // A brief answer joins several rows in one line, where they must read as a phrase.
+  static void reword_for_brief(const ClusterFigures& figures, Score& score) {
+    const std::string& metric = score.row->metric;
+    if (metric == named::throughput_healthy) score.words = brief_throughput_words(figures);
+    if (metric == named::throughput_zone_lost) score.title = "After a " + score.title.substr(score.title.rfind(' ') + 1) + " fails";
+    if (metric == named::latency_p99 && score.words == "overloaded") score.words = "is unbounded, because the cluster is overloaded";
   }
 
   bool has_several() const { return clusters_.size() > 1; }
@@ -260,8 +245,9 @@ class Writer {
     name.remove_prefix(std::string_view("capability.").size());
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
-    answer_.lines.push_back({"Functions", (number > 1 ? "least available of " + grouped(number) + ": " : "") + function_called(name) + cluster +
-                                              ", " + percent_up(*weakest->value)});
+    const std::string function = function_called(name) + cluster, uptime = percent_up(*weakest->value);
+    answer_.lines.push_back({"Functions", number > 1 ? "the least available of the " + grouped(number) + " functions is " + function + ", at " + uptime
+                                                     : function + ", " + uptime});
   }
 
   // The cluster whose downtime depends most on assumptions.
@@ -290,12 +276,13 @@ class Writer {
 void add_clients(const Subject& subject, ShortAnswer& answer) {
   if (subject.clients == Subject::Clients::anywhere) return;
   const bool is_inside = subject.clients == Subject::Clients::inside;
-  answer.lines.push_back(worded_line("Clients", clients_place(subject) + as_hint(is_inside ? "; if not, set 'topology.clients: outside'" : "")));
+  answer.lines.push_back(worded_line("Clients", "the figures are for clients " + clients_place(subject) +
+                                                    as_hint(is_inside ? ". If yours are outside, set 'topology.clients: outside'" : "")));
 }
 
 std::string too_small(double carried_per_s, double needed_per_s, double command_bytes) {
-  return "The cluster is too small for its load: it sustains " + carried_said(carried_per_s, command_bytes) + " when healthy, but " +
-         carried_said(needed_per_s, command_bytes) + " are needed.";
+  return "The cluster is too small for its load: it sustains " + carried_said(carried_per_s, command_bytes) + " when healthy, but the load is " +
+         carried_said(needed_per_s, command_bytes) + '.';
 }
 
 std::string title_of(const std::string& scenario, const Subject& subject) {

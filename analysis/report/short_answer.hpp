@@ -49,7 +49,7 @@ struct ShortAnswer {
   AnswerTable table{};            // Printed below the lines and the losses.
   AnswerTable losses{};           // What each loss does to one design.
   enum class Spacing : std::uint8_t { all, before_tables, none };
-  Spacing spacing = Spacing::all;               // Where a terminal gets blank lines.
+  Spacing spacing = Spacing::all;               // With any other value, a board shows only its main steps.
   std::shared_ptr<const board::Board> board{};  // It follows the alarms. Null unless the answer is about several designs.
   std::vector<Wording> wordings{};              // The parts of its alarms and sentences. See noted() and wording_of().
 };
@@ -66,12 +66,12 @@ std::string markdown(const ShortAnswer& answer, const std::string& heading);
 
 // "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 replicas"
 std::string title_of(const std::string& scenario, const Subject& subject);
-// "once in 500 years: all data lost (no backup), 4 days to recover". Empty if no single fault destroys the whole cluster.
+// "once in 500 years. All data is lost, ...". Empty if no single fault destroys the whole cluster.
 std::string data_lost_with(const Subject::Cluster& cluster);
 std::string availability_said(const Metric& up);  // "99.98 %" or "at least 99.98 %"
 // How uncertain a downtime is: " (range 45 to 202)". The metric must have a value.
 std::string ranges_said(const Metric& down);
-// "Assumed  fault rates or durations behind 62 % of the downtime, ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
+// "Assumed  62 % of the downtime rests on ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
 std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string& cluster = {});
 void add_clients(const Subject& subject, ShortAnswer& answer);                               // Says where they are, if that makes a difference.
 std::string too_small(double carried_per_s, double needed_per_s, double command_bytes = 0);  // A cluster, for its load: a sentence.

@@ -46,6 +46,7 @@ std::string plural_of_mode(std::string_view mode) {
                                          {"external-outage", "outages of managed services"},
                                          {"region-partition", "link failures between regions"},
                                          {"zone-partition", "link failures between zones"},
+                                         {"backbone-cut", "outages of the backbone network"},
                                          {"site-loss", "lost regions"},
                                          {"zone-loss", "lost zones"},
                                          {"neighbours-loss", "lost pairs of regions"},

@@ -50,8 +50,8 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   const ClientWait wait = wait_of_clients(cluster);
   const bool has_no_other_server = cluster.brokers == 1 || standalone_gateways(cluster) == 1;
   if (wait.all <= worth_a_line || has_no_other_server) return {};
-  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "clients") +
-                            (wait.is_lower_bound ? " wait over " : " wait up to ") + analysis::time_said(seconds(wait.all));
+  const std::string words = std::string(wait.all > wait.requests ? "job workers" : "clients") + (wait.is_lower_bound ? " wait over " : " wait up to ") +
+                            analysis::time_said(seconds(wait.all)) + " for a server that has stopped responding";
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
   if (all.empty()) return {"Dead server", words + ". No known setting shortens this"};
   const ClientRemedy& remedy = all.front();
@@ -59,7 +59,7 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
     return {"Dead server", words + ". To make requests fail for " + analysis::time_said(seconds(remedy.wait.requests)) + " instead of " +
                                analysis::time_said(seconds(wait.requests)) + ", " + analysis::plain(remedy.what)};
   const char* price = remedy.fails_more ? ". However, more requests will then fail" : "";
-  return {"Dead server", words + (remedy.wait.is_lower_bound ? ". To cut this to over " : ". To cut this to ") +
+  return {"Dead server", words + (remedy.wait.is_lower_bound ? ". To shorten the wait to over " : ". To shorten the wait to ") +
                              analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
 }
 

@@ -71,13 +71,14 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
     if (is_single(loss) && is_always_survived(loss.what)) survived = loss.what;
     if (loss.toll.no_quorum > 0 && (weakest == nullptr || (is_single(loss) && !is_single(*weakest)))) weakest = &loss;
   }
-  if (weakest == nullptr) return (is_left_to_chance(figures) ? "" : "none: ") + survival_words("node, zone or region", figures);
+  if (weakest == nullptr) return (is_left_to_chance(figures) ? "" : "none, because ") + survival_words("node, zone or region", figures);
   const auto stopped = static_cast<std::size_t>(std::llround(weakest->toll.no_quorum));
-  std::string words = stopped < partitions ? fmt::format("{} of {} stop{}", stopped, subject.words.partitions(partitions), stopped == 1 ? "s" : "") : "it stops";
+  std::string words = stopped < partitions ? fmt::format("{} of {} stop{}", stopped, subject.words.partitions(partitions), stopped == 1 ? "s" : "")
+                                           : "the cluster stops";
   if (weakest->what == "region" && world::failover_of(world, cluster) != nullptr) words += " until the failover";
   words += " if " + failure_words(*weakest, subject.zones);
-  if (survived == "zone" || survived == "region") return words + "; " + survival_words(survived, figures);
-  return survived.empty() ? words : words + "; it survives the loss of any one " + survived;
+  if (survived == "zone" || survived == "region") return words + ". " + analysis::capitalized(survival_words(survived, figures));
+  return survived.empty() ? words : words + ". It survives the loss of any one " + survived;
 }
 
 // For example ", for 53 USD a month more".
@@ -95,7 +96,7 @@ std::string price_said(const Improvement& change, const std::string& currency) {
 
 void add_settings(const std::vector<Setting>& settings, std::vector<analysis::AnswerLine>& lines) {
   for (const Setting& setting : settings)
-    lines.push_back({.figure = "Write", .words = as_written(setting), .topic = analysis::AnswerLine::Topic::setting});
+    lines.push_back({.figure = "Setting", .words = as_written(setting), .topic = analysis::AnswerLine::Topic::setting});
 }
 
 // Replicas in several sites do not undo a mistake. Empty if the backups do.
@@ -106,17 +107,21 @@ analysis::AnswerLine missing_backups_line(const analysis::ClusterFigures& figure
   return {"Backups", "none, so a mistake can destroy all data. Take one every day: set 'operations.backup: {every: 24h}'"};
 }
 
+std::string loss_clause(double lost_s) {
+  return lost_s <= 0 ? "no data is lost" : std::isfinite(lost_s) ? "up to " + analysis::time_said(lost_s) + " of data is lost" : "all data is lost";
+}
+
 std::string protection_said(const Protection& protection) {
   const SiteLoss &now = protection.now, &then = protection.then;
   const bool loses_less = then.loses_at_most_s != now.loses_at_most_s;
-  return ". After a disaster: " + (loses_less ? analysis::lost_work_said(then.loses_at_most_s.value_or(0)) + ", " : "") +
+  return ". After a disaster, " + (loses_less ? loss_clause(then.loses_at_most_s.value_or(0)) + " and " : "") +
          analysis::recovery_words(then.elsewhere_s + then.restoring_s);
 }
 
 std::string improvement_said(const Improvement& one, const std::string& currency) {
   const std::string gain = one.saves_downtime ? ". This saves " + analysis::time_said(60 * one.minutes_a_year) + " of downtime a year"
                                               : fmt::format(". This avoids {:.0f} % of the failed requests", 100 * one.failed_share);
-  return one.what + gain + price_said(one, currency) + (one.ranking ? ranking_suffix(*one.ranking) : "");
+  return one.what + gain + price_said(one, currency);
 }
 
 // Settings are given only for changes that were judged together. A remedy for a missed requirement has the only ones. `protection` may be null.
@@ -131,15 +136,24 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
   }
   const auto most_effective = std::max_element(improvements.begin(), improvements.end(),
                                                [](const Improvement& a, const Improvement& b) { return a.failed_share < b.failed_share; });
-  std::size_t shown = 0;
-  for (const Improvement& one : improvements) {
-    if ((one.is_protection && &one != best) || (++shown > most_improvements && &one != &*most_effective)) continue;
+  std::vector<const Improvement*> shown;
+  std::size_t counted = 0;
+  for (const Improvement& one : improvements)
+    if ((!one.is_protection || &one == best) && (++counted <= most_improvements || &one == &*most_effective)) shown.push_back(&one);
+  const auto always_wins = [](const Improvement* one) {
+    return one->ranking && one->ranking->wins == one->ranking->draws && one->ranking->verdict() != Ranking::Verdict::open;
+  };
+  const bool share_certainty = shown.size() > 1 && std::ranges::all_of(shown, always_wins);
+  for (std::size_t i = 0; i < shown.size(); ++i) {
+    const Improvement& one = *shown[i];
     lines.push_back({&one == best                                  ? "Best change"
                      : &one == &*most_effective && best != nullptr ? "Most gain"
                                                                    : "Other change",
-                     improvement_said(one, currency) + (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
-    if (&one == best || (best != nullptr && best->is_protection && shown == 2 && !one.excludes_protection)) add_settings(one.settings, lines);
+                     improvement_said(one, currency) + (one.ranking && !share_certainty ? ". " + gain_certainty_said(*one.ranking) : "") +
+                         (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
+    if (&one == best || (best != nullptr && best->is_protection && i == 1 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
+  if (share_certainty) lines.push_back({"Confidence", "each of these changes reduces the downtime in all trials with plausible failure rates"});
 }
 
 // A practice is no setting, so it has no line to write. It is named if no change is listed, or if it saves more than any.
@@ -218,9 +232,9 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known, because the run was stopped too early";
     const RequestLosses losses = request_losses(evaluation, c);
     if (const auto causes = request_causes(losses); !causes.empty())
-      lines.push_back({"Requests fail", "roughly from " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
+      lines.push_back({"Requests fail", "most often because of " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
-      lines.push_back({"Downtime", "from " + causes.words});
+      lines.push_back({"Downtime", "comes mainly from " + causes.words});
     lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});
     const std::optional<DowntimeSplit> split = downtime_split(evaluation.world(), c, figures);
     if (split) lines.push_back({"Hardware", analysis::reworded(hardware_said(*split), figures.cluster.words)});
@@ -247,7 +261,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     analysis::add_line(analysis::evidence_line(figures), lines);
     if (auto untested = analysis::extrapolation_line(figures); !untested.words.empty() && figures.cluster.demand_per_s > 0) {
       const double healthy = figures.value(analysis::named::throughput_healthy).value_or(0);
-      lines.push_back({untested.figure, analysis::load_said(healthy, figures.cluster.command_bytes, figures.cluster.commands) + "; " + untested.words});
+      lines.push_back({untested.figure, "the model predicts " + analysis::load_said(healthy, figures.cluster.command_bytes, figures.cluster.commands) +
+                                            ", but " + untested.words});
     }
     for (analysis::AnswerLine& line : lines) {
       if (clusters > 1 && line.topic != analysis::AnswerLine::Topic::setting) line.words = analysis::plain(figures.cluster.name) + ": " + line.words;

@@ -20,10 +20,10 @@ std::vector<RequestCause> request_causes(const RequestLosses& losses) {
 
 std::string request_causes_said(const std::vector<RequestCause>& causes, std::size_t most) {
   constexpr double notable = 0.05;
-  std::string words;
+  std::vector<std::string> all;
   for (std::size_t i = 0; i < std::min(most, causes.size()) && (i == 0 || causes[i].share >= notable); ++i)
-    words += (i == 0 ? "" : ", ") + analysis::faults_called(causes[i].mode) + ' ' + analysis::fixed(100 * causes[i].share, 0) + " %";
-  return words;
+    all.push_back(analysis::faults_called(causes[i].mode) + (i == 0 ? " (about " : " (") + analysis::fixed(100 * causes[i].share, 0) + " %)");
+  return analysis::listed(all);
 }
 
 analysis::Sheet request_causes_sheet(const RequestLosses& losses) {

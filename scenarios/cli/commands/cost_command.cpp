@@ -34,6 +34,15 @@ cost::Date today() {
   return cost::date_of(days.time_since_epoch().count());
 }
 
+// Turns the bill's "gp3, 3 brokers of pool data in us-east-1" into "3 brokers in us-east-1 (gp3, pool 'data')". Other items keep their name.
+std::string item_called(const cost::Item& item) {
+  const std::string pool = "pool ", owner = " of " + item.purpose;
+  const std::size_t comma = item.what.find(", "), at = item.what.find(owner);
+  if (!item.purpose.starts_with(pool) || at == std::string::npos || comma >= at) return item.what;
+  return item.what.substr(comma + 2, at - comma - 2) + item.what.substr(at + owner.size()) + " (" + item.what.substr(0, comma) + ", pool '" +
+         item.purpose.substr(pool.size()) + "')";
+}
+
 // The short answer: the total, each category with its largest item, and what the total does not include.
 analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, const cost::Date& as_of, const std::string& operand) {
   analysis::ShortAnswer answer;
@@ -63,9 +72,9 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     }
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
-    const std::string more = items == 1 ? "" : ", and " + std::to_string(items - 1) + (items == 2 ? " more item" : " more items");
     std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
-    line.append(": ").append(largest->what).append(more);
+    if (items > 1) line += ", of which " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency + " is";
+    line += " for " + item_called(*largest);
     parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });
@@ -75,10 +84,11 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   const auto assumes_ratio = [](const Cluster& cluster) { return cluster.is_ratio_assumed; };
   if (priced.replication_micros > 0 && !scenario.costs.traffic.log && std::any_of(scenario.clusters.begin(), scenario.clusters.end(), assumes_ratio))
     answer.lines.push_back({.figure = "Assumed", .words = "the compression ratio (set compressionRatio to use your own)"});
-  if (auto dates = dates_of_prices(bill)) {
+  if (const std::string dates = dates_for_readers(bill); dates_of_prices(bill)) {
+    std::string said = "the prices are " + dates;
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
-      *dates += "; " + std::to_string(old) + (old == 1 ? " source is" : " sources are") + " more than six months old";
-    answer.lines.push_back({.figure = "Prices", .words = std::move(*dates)});
+      said += ". " + std::to_string(old) + (old == 1 ? " source is" : " sources are") + " more than six months old";
+    answer.lines.push_back({.figure = "Prices", .words = std::move(said)});
   }
   if (priced.compression_saves_micros > 0)
     answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency + ": " +

@@ -112,7 +112,7 @@ std::optional<std::string> dates_of_prices(const cost::Bill& bill) {
 
 std::string dates_for_readers(const cost::Bill& bill) {
   const auto [dates, best, worst] = price_sources_of(bill);
-  return worst != cost::Confidence::c ? dates : dates + (best == worst ? "; they" : "; some") + " are estimates";
+  return worst != cost::Confidence::c ? dates : dates + (best == worst ? ". They" : ". Some") + " are estimates";
 }
 
 std::string provenance_of(const cost::Bill& bill) {

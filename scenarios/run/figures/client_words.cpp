@@ -4,9 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 #include "models/clients/redial.hpp"
@@ -14,18 +11,30 @@
 namespace nines::scenarios {
 namespace {
 
+// The clauses of one sentence. `verbs` have the clients as their subject, and `others` have a subject of their own.
+struct Clauses {
+  std::vector<std::string> verbs, others;
+
+  std::string said(const std::string& subject) const {
+    std::string words = verbs.empty() ? "" : subject + ' ' + analysis::listed(verbs);
+    if (others.empty()) return words;
+    return words + (words.empty() ? "" : ", and ") + analysis::listed(others);
+  }
+};
+
 // What the scenario gives, and then what is assumed.
 class ClientParts {
  public:
-  std::vector<std::string>& of(bool is_given) { return is_given ? given_ : assumed_; }
+  Clauses& of(bool is_given) { return is_given ? given_ : assumed_; }
 
   std::string said() const {
-    const char* between = given_.empty() ? "assumed: " : "; assumed: ";
-    return analysis::plain(fmt::format("{}{}{}", fmt::join(given_, ", "), assumed_.empty() ? "" : between, fmt::join(assumed_, ", ")));
+    const std::string given = given_.said("your clients"), assumed = assumed_.said(given_.verbs.empty() ? "clients" : "they");
+    if (assumed.empty()) return analysis::plain(given);
+    return analysis::plain((given.empty() ? "the model assumes that " : given + ". The model assumes that ") + assumed);
   }
 
  private:
-  std::vector<std::string> given_, assumed_;
+  Clauses given_, assumed_;
 };
 
 std::string client_time_said(Duration time) { return time < clients::forever ? analysis::exact_time_said(seconds(time)) : "off"; }
@@ -34,13 +43,13 @@ void add_via_parts(const ClientChoice& choice, ClientParts& all, ClientParts& fe
   using enum clients::Via::Kind;
   const clients::Via& via = choice.via;
   if (via.kind == direct) return;
-  const char* kind = via.kind == proxy ? "via a proxy" : via.kind == global ? "via Services" : "via a Service";
-  for (ClientParts* parts : {&all, &few}) parts->of(choice.is_via_given).emplace_back(kind);
-  all.of(choice.is_removal_given).push_back("a dead server is removed after " + client_time_said(via.removes_after));
-  if (via.closes_connections) all.of(true).emplace_back("connections are closed on removal");
+  const char* kind = via.kind == proxy ? "connect through a proxy" : via.kind == global ? "connect through Services" : "connect through a Service";
+  for (ClientParts* parts : {&all, &few}) parts->of(choice.is_via_given).verbs.emplace_back(kind);
+  all.of(choice.is_removal_given).others.push_back("a dead server is removed after " + client_time_said(via.removes_after));
+  if (via.closes_connections) all.of(true).others.emplace_back("the connections to a removed server are closed");
   if (via.fails_over_after == 0ns) return;
-  const std::string failover = "their endpoint fails over from a lost region after " + client_time_said(via.fails_over_after);
-  for (ClientParts* parts : {&all, &few}) parts->of(choice.is_failover_given).push_back(failover);
+  const std::string failover = "the endpoint fails over " + client_time_said(via.fails_over_after) + " after a region is lost";
+  for (ClientParts* parts : {&all, &few}) parts->of(choice.is_failover_given).others.push_back(failover);
 }
 
 void add_reconnect_parts(const ClientChoice& choice, ClientParts& all, ClientParts& few) {
@@ -49,15 +58,15 @@ void add_reconnect_parts(const ClientChoice& choice, ClientParts& all, ClientPar
   const clients::Rules rules = rules_of(choice);
   const clients::Redial& redial = rules.library.redial;
   const bool is_given = choice.max_reconnects.has_value();
-  const std::string setting = option + ' ' + std::to_string(redial.rounds);
+  const std::string setting = option + " is " + std::to_string(redial.rounds);
   if (redial.rounds < 0) {
-    for (ClientParts* parts : {&all, &few}) parts->of(is_given).push_back(setting);
+    for (ClientParts* parts : {&all, &few}) parts->of(is_given).others.push_back(setting);
     return;
   }
-  const std::string gives_up = "gives up after " + analysis::time_said(seconds(clients::gives_up_after(rules, 0).most));
-  few.of(is_given).push_back(gives_up);
-  all.of(is_given).push_back(gives_up + " (" + setting + "; -1 prevents that)");
-  all.of(choice.restart_after.has_value()).push_back("is restarted " + client_time_said(redial.restart) + " after its servers");
+  const std::string gives_up = "stop reconnecting after " + analysis::time_said(seconds(clients::gives_up_after(rules, 0).most));
+  few.of(is_given).verbs.push_back(gives_up);
+  all.of(is_given).verbs.push_back(gives_up + " (" + setting + ", and -1 prevents that)");
+  all.of(choice.restart_after.has_value()).verbs.push_back("are restarted " + client_time_said(redial.restart) + " after their servers");
 }
 
 }  // namespace
@@ -67,23 +76,24 @@ void put_client_words(const Product& product, analysis::Subject::Cluster& cluste
   const ClientChoice& choice = product.client;
   if (choice.library && product.keep_alive)
     cluster.clients = cluster.short_clients =
-        "leave an unresponsive server within " + client_time_said(product.keep_alive->most) + " (client.keepAlive)";
+        "your clients leave an unresponsive server within " + client_time_said(product.keep_alive->most) + " (client.keepAlive)";
   if (!product.has_timers_of_library()) return;
   const ClientLibrary& library = *choice.library;
   ClientParts all, few;
-  for (ClientParts* parts : {&all, &few}) parts->of(choice.is_library_given).push_back(library.title);
+  const bool needs_article = library.title.find(" client") != std::string::npos && library.title.find("'s") == std::string::npos;
+  for (ClientParts* parts : {&all, &few}) parts->of(choice.is_library_given).verbs.push_back((needs_article ? "use the " : "use ") + library.title);
   for (const ClientLibrary::Option& option : library.options) {
     const bool is_deadline = library.timeout && library.timeout->factors.contains(option.name);
     const bool is_given = choice.options.contains(option.name);
     if (is_deadline && !is_given) continue;  // client.timeout may have replaced it.
-    const std::string words = option.name + ' ' + client_time_said(option.in_effect(choice.options));
-    all.of(is_given).push_back(words);
+    const std::string words = option.name + " is " + client_time_said(option.in_effect(choice.options));
+    all.of(is_given).others.push_back(words);
     const bool is_of_pings = library.notices.factors.contains(option.name);
-    if (is_given || is_of_pings) few.of(is_given).push_back(words);
+    if (is_given || is_of_pings) few.of(is_given).others.push_back(words);
   }
   if (library.has_pool) {
     const Duration every = choice.request_every.value_or(usual_request_every);
-    all.of(choice.request_every.has_value()).push_back("each sends a request every " + client_time_said(every));
+    all.of(choice.request_every.has_value()).verbs.push_back("each send a request every " + client_time_said(every));
   }
   add_reconnect_parts(choice, all, few);
   add_via_parts(choice, all, few);

@@ -62,6 +62,11 @@ std::string ranking_suffix(const Ranking& ranking) {
   return fmt::format(" (uncertain: holds in {}{})", draws_said(ranking), ranking.decider ? ", and depends on " + input_said(*ranking.decider) : "");
 }
 
+std::string gain_certainty_said(const Ranking& ranking) {
+  if (ranking.verdict() != Ranking::Verdict::open) return "It reduces the downtime in " + draws_said(ranking);
+  return "The gain is uncertain, because it appears in only " + draws_said(ranking) + (ranking.decider ? ". It depends on " + input_said(*ranking.decider) : "");
+}
+
 analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs) {
   analysis::Sheet sheet{
       .key = "ranking",

@@ -67,7 +67,7 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "  Without a zone  174 instances/s\n"
             "  Data loss       none in the model: no failure empties a disk\n"
             "  SLA             availability reaches 99.95 % in 97 % of months\n"
-            "  Main causes     region outages 47 %, major operator errors 18 %\n"
+            "  Main causes     region outages (47 %) and major operator errors (18 %)\n"
             "\n"
             "  Failure  Once in  Requests that fail  Data lost\n"
             "  zone     4 years  ▲ 34 % for 65 s     none\n"
@@ -140,7 +140,7 @@ TEST(ShortAnswer, BeginsWithALoadThatIsNotCarried) {
   Report report = three_zones();
   report.subject.clusters[0].demand_per_s = 500;
   ASSERT_EQ(short_answer(report).alarms.size(), 1u);
-  EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load: it sustains 292/s when healthy, but 500/s are needed"));
+  EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load: it sustains 292/s when healthy, but the load is 500/s"));
   EXPECT_THAT(json(report), HasSubstr("too small for its load"));
   EXPECT_THAT(markdown(report).substr(0, 400), HasSubstr("too small for its load"));
 

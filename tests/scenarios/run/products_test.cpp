@@ -149,8 +149,8 @@ TEST(Products, EveryBuiltInProfileSaysWhatWasMeasuredAndAcceptsItsOwnValues) {
 }
 
 TEST(Products, AnAnswerSaysWhatWasMeasured) {
-  EXPECT_THAT(lines_of(with("nats-2.9")), testing::Contains("Evidence: elections measured; capacity assumed, not measured"));
-  EXPECT_THAT(lines_of(with("nats-2.14")), testing::Contains("Evidence: elections and capacity assumed, not measured"));
+  EXPECT_THAT(lines_of(with("nats-2.9")), testing::Contains("Evidence: election times are measured. The capacity is assumed, not measured"));
+  EXPECT_THAT(lines_of(with("nats-2.14")), testing::Contains("Evidence: election times and capacity are assumed, not measured"));
   const auto json = nlohmann::json::parse(analysis::json(report_of(with("rabbitmq-4"))));
   EXPECT_EQ(json["clusters"][0]["evidence"], (nlohmann::json{{"elections", "measured"}, {"capacity", "published"}}));
 }

@@ -62,7 +62,8 @@ TEST(SiteLoss, IsAsFrequentInARunAsItsRate) {
   EXPECT_NEAR(value(answer, "data_loss.per_year"), per_year + 0.0017, 1e-5) << "with the deletions of all data";
   ASSERT_EQ(answer.report.subject.clusters.size(), 1u);
   EXPECT_NEAR(answer.report.subject.clusters[0].site_losses_per_year, per_year, 1e-5);
-  EXPECT_EQ(analysis::data_lost_with(answer.report.subject.clusters[0]), "once in 500 years: all data lost (no backup), 4 days to recover");
+  EXPECT_EQ(analysis::data_lost_with(answer.report.subject.clusters[0]),
+            "once in 500 years. All data is lost, because there is no backup. Recovery takes 4 days");
 }
 
 // Only site losses occur. People have detected the loss and decided to restore before machines and secondary storage are ready after 102 minutes.
@@ -93,14 +94,16 @@ TEST(SiteLoss, SaysWhatIsLostAndForHowLong) {
     return analysis::data_lost_with(subject_of(scenario.clusters[0], to_world(scenario), 0));
   };
   const std::string steps = "backup: {every: 1h, download: 10min, start: 5min}";
-  EXPECT_EQ(said({}), "once in 500 years: all data lost (no backup), 4 days to recover");
-  EXPECT_EQ(said({{"operations", "{backup: {every: 1h, place: same-region}}"}}), "once in 500 years: all data lost (backups too), 4 days to recover");
-  EXPECT_EQ(said({{"operations", "{" + steps + "}"}}), "once in 500 years: up to 61 min of data lost, 4 days to recover");
+  EXPECT_EQ(said({}), "once in 500 years. All data is lost, because there is no backup. Recovery takes 4 days");
+  EXPECT_EQ(said({{"operations", "{backup: {every: 1h, place: same-region}}"}}),
+            "once in 500 years. All data is lost, including the backups. Recovery takes 4 days");
+  EXPECT_EQ(said({{"operations", "{" + steps + "}"}}), "once in 500 years. Up to 61 min of data is lost. Recovery takes 4 days");
   // 117 minutes: 102 for the standby, 10 to download the backup, and 5 to start the brokers.
-  EXPECT_EQ(said({{"operations", "{standby: {}, " + steps + "}"}}), "once in 500 years: up to 61 min of data lost, 117 min to recover");
+  EXPECT_EQ(said({{"operations", "{standby: {}, " + steps + "}"}}), "once in 500 years. Up to 61 min of data is lost. Recovery takes 117 min");
   // 37 minutes: 30 for the decision, 2 to redirect the users, and 5 to start the brokers.
-  EXPECT_EQ(said({{"operations", "{standby: {kind: warm}, " + steps + "}"}}), "once in 500 years: up to 61 min of data lost, 37 min to recover");
-  EXPECT_EQ(said({{"operations", "{standby: {kind: hot}, " + steps + "}"}}), "once in 500 years: up to 10 s of data lost, 37 min to recover");
+  EXPECT_EQ(said({{"operations", "{standby: {kind: warm}, " + steps + "}"}}),
+            "once in 500 years. Up to 61 min of data is lost. Recovery takes 37 min");
+  EXPECT_EQ(said({{"operations", "{standby: {kind: hot}, " + steps + "}"}}), "once in 500 years. Up to 10 s of data is lost. Recovery takes 37 min");
 }
 
 // If the backups are in the lost region, nothing can be restored from them. A warm standby has its own copy of the data.
@@ -125,7 +128,7 @@ TEST(SiteLoss, SeldomTakesTwoRegionsAtOnce) {
     const Scenario scenario = library(name, settings);
     return analysis::data_lost_with(subject_of(scenario.clusters[0], to_world(scenario), 0));
   };
-  EXPECT_EQ(said("camunda-two-regions-failover"), "once in 2,000 years: all data lost (no backup), 4 days to recover");  // London and Paris are neighbours.
+  EXPECT_EQ(said("camunda-two-regions-failover"), "once in 2,000 years. All data is lost, because there is no backup. Recovery takes 4 days");  // London and Paris are neighbours.
   EXPECT_EQ(said("camunda-two-regions-failover", {{"faults.neighbours-loss.within", "5ms"}}), "");
   EXPECT_EQ(said("camunda-three-regions"), "");
 }
