@@ -193,7 +193,7 @@ std::vector<Reason> installation_lines(const Candidate& whole, const Needs& need
     names.push_back(program_called(program.name) + (program.replicas > 1 ? fmt::format(" ({})", program.replicas) : ""));
   }
   const std::string where = programs_place(installation);
-  lines.push_back({"Other services", fmt::format("{}: {:.3g} vCPU on {}", analysis::listed(names), vcpus, where)});
+  lines.push_back({"Other services", fmt::format("{} {} {:.3g} vCPU on {}", analysis::listed(names), names.size() == 1 ? "uses" : "use", vcpus, where)});
   return lines;
 }
 

@@ -109,7 +109,7 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   if (needs.least_zones() > 1)
     lines.push_back({analysis::capitalized(place_words(needs).zone) + 's',
                      fmt::format("at least {}{}{}", needs.least_zones(),
-                                 must_survive_zone(needs) ? "; if one fails, clients recover within " + analysis::exact_time_said(seconds(longest_zone_outage)) : "",
+                                 must_survive_zone(needs) ? ". If one fails, clients must recover within " + analysis::exact_time_said(seconds(longest_zone_outage)) : "",
                                  needs.zones ? "" : " (assumed)")});
   std::vector<std::string> limits;
   const auto limit = [](Duration time) { return time == 0s ? std::string("0") : analysis::exact_time_said(seconds(time)); };
