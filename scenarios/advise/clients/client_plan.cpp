@@ -95,8 +95,8 @@ ClientPlan client_plan(const Needs& needs, std::size_t regions) {
     const auto is_enough = [&](const ClientRemedy& one) { return are_fast_enough(one.choice, needs); };
     const ClientRemedy& remedy = *std::find_if(all.begin(), all.end() - 1, is_enough);
     keys.push_back("library: " + remedy.choice.name + ", options: " + options_value(remedy.choice.options));
-    steps.push_back(remedy.what + ": " + saving_said(wait_at_server(choice), remedy.wait));
-    if (remedy.fails_more) steps.back() += ", but more requests fail";
+    steps.push_back(remedy.what + ", so that " + saving_said(wait_at_server(choice), remedy.wait));
+    if (remedy.fails_more) steps.back() += ". This makes more requests fail";
     choice = remedy.choice;
   }
   if (const std::string remedy = remedy_for_giving_up(choice); !remedy.empty()) {
@@ -104,8 +104,9 @@ ClientPlan client_plan(const Needs& needs, std::size_t regions) {
     steps.push_back(remedy + ", or the client gives up during a long outage");
   }
   if (!are_fast_enough(choice, needs)) steps.emplace_back(none_known);
+  for (std::size_t i = 1; i < steps.size(); ++i) steps[i] = analysis::capitalized(steps[i]);
   return {keys.empty() ? "" : fmt::format("{{{}}}", fmt::join(keys, ", ")),
-          analysis::plain(fmt::format("{}", fmt::join(steps, "; ")))};
+          analysis::plain(fmt::format("{}", fmt::join(steps, ". ")))};
 }
 
 bool may_workers_miss_rto(const Needs& needs) {
