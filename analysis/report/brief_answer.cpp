@@ -31,13 +31,6 @@ void add_once(std::string item, std::vector<std::string>& items) {
 
 }  // namespace
 
-void BriefLines::add(AnswerLine line, Need) { add_line(std::move(line), lines_); }
-
-void BriefLines::fit_into(ShortAnswer& answer, std::size_t) const {
-  answer.lines = lines_;
-  add_line({.figure = "Assumed", .words = with_commas(assumptions_)}, answer.lines);
-}
-
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
   std::string text = verdict_text(verdict);
   if (!verdict.obstacles.empty()) return text + ": " + obstacles_named(verdict, longest_verdict - width(text + ": "));

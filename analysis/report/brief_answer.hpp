@@ -13,21 +13,6 @@
 
 namespace nines::analysis {
 
-// Lines in the order in which they are read.
-class BriefLines {
- public:
-  enum class Need : std::uint8_t { always, important, useful };
-  void add(AnswerLine line, Need need = Need::always);  // A line without words is ignored.
-
-  void assume(std::vector<std::string> assumptions) { assumptions_ = std::move(assumptions); }  // For the last line.
-
-  void fit_into(ShortAnswer& answer, std::size_t most_lines) const;  // Replaces its lines.
-
- private:
-  std::vector<AnswerLine> lines_;
-  std::vector<std::string> assumptions_;
-};
-
 // Of `nines run`. `next` becomes ShortAnswer::next.
 ShortAnswer brief_answer(const Report& report, std::vector<std::string> next);
 

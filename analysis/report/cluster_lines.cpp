@@ -295,7 +295,7 @@ AnswerLine retention_line(const ClusterFigures& figures) {
     return worded_line("Backups", "assumed to be kept for the " + needed + " that it takes to notice a mistake" + as_hint("; set 'costs.backups.kept'"));
   const std::string reach = "kept for up to " + time_said(*retention->kept_s);
   if (retention->is_enough)
-    return {"Backups", reach + "; a mistake is assumed to be undone after " + needed + ", and the work since then is lost too"};
+    return {"Backups", reach + ". The model assumes that operators undo a mistake after " + needed + ", and lose the work done since"};
   return worded_line("Backups", reach + ", but undoing a mistake needs a backup that is " + needed + " old" + as_hint(": raise 'costs.backups.kept'"),
                      AnswerLine::Mark::bad);
 }

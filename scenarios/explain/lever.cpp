@@ -112,7 +112,7 @@ std::string remedy_for(const std::string& mode, double failed, const Source& sou
     const bool helps = lever.saved > notable * failed && calculated_failures(lever.design, cluster) < calculated_failures(base, cluster);
     return helps && !lever.does_harm();
   });
-  return best == levers.end() ? "none known for this design" : best->change.what;
+  return best == levers.end() ? "No remedy is known for this design" : "To reduce this, " + best->change.what;
 }
 
 }  // namespace
@@ -137,8 +137,8 @@ std::string main_cause_said(const Source& source, const Evaluation& evaluation, 
   // The table of failures has the frequency of its faults. It counts only the places at which they do harm.
   const bool has_row = std::ranges::any_of(world.modes, [&](const failure::Mode& mode) { return mode.name == name && loss_kind_of(mode); });
   const std::string often = per_year > 0 && !has_row ? " (" + analysis::frequency_said(per_year) + ')' : "";
-  return analysis::faults_called(name) + often + ": about " + analysis::said(5 * std::round(20 * most / all)) +
-         " % of the failed requests. Remedy: " + remedy_for(name, most, source, cluster, figures);
+  return analysis::faults_called(name) + often + " cause about " + analysis::said(5 * std::round(20 * most / all)) + " % of the failed requests. " +
+         remedy_for(name, most, source, cluster, figures);
 }
 
 LargestLever largest_lever(const Source& source, std::size_t cluster, const analysis::Metrics& metrics) {

@@ -23,7 +23,7 @@ LargestLever largest_lever(const Source& source, std::size_t cluster, const anal
 
 class Evaluation;
 
-// "cut links (4 a year): about 90 % of the failed requests. Remedy: none known". `evaluation` is that of the source.
+// "cut links (4 a year) cause about 90 % of the failed requests. To reduce this, ...". `evaluation` is that of the source.
 std::string main_cause_said(const Source& source, const Evaluation& evaluation, std::size_t cluster);
 
 }  // namespace nines::scenarios

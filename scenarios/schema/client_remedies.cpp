@@ -42,7 +42,7 @@ std::optional<ClientRemedy> applied_remedy(const ClientLibrary::Remedy& remedy, 
     choice.options[name] = value;
     steps.push_back(fmt::format("{} to {:g} s", name, seconds(value)));
   }
-  return ClientRemedy{choice, fmt::format("in {}, set {}", title, fmt::join(steps, " and ")), wait_at_server(choice)};
+  return ClientRemedy{choice, fmt::format("set {} in {}{}", fmt::join(steps, " and "), title.starts_with("Java") ? "the " : "", title), wait_at_server(choice)};
 }
 
 }  // namespace
@@ -75,7 +75,7 @@ std::vector<ClientRemedy> client_remedies(const ClientChoice& choice) {
 
 std::string remedy_for_giving_up(const ClientChoice& choice) {
   if (rules_of(choice).library.redial.rounds < 0) return {};
-  return fmt::format("in {}, set {} to -1", choice.library->title, choice.library->redial.rounds_option);
+  return fmt::format("set {} to -1 in {}", choice.library->redial.rounds_option, choice.library->title);
 }
 
 ClientChoice with_a_library(ClientChoice choice) {

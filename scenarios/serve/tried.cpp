@@ -105,7 +105,7 @@ analysis::ShortAnswer tried_differences(const TriedDesign& pinned, const TriedDe
   if (const std::string words = less_safe_said(after, before, "the pinned design"); !words.empty())
     answer.alarms.push_back("It is " + reworded(words, product) + '.');
   if (const std::string words = given_up_said(before, after); !words.empty())
-    answer.sentences.push_back("The pinned design is less safe: " + reworded(words, product) + '.');
+    answer.sentences.push_back("The pinned design is less safe. " + reworded(words, product) + '.');
   return answer;
 }
 

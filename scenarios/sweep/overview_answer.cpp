@@ -229,7 +229,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
     if (is_short_name(setting.path))
       options += (options.empty() ? "--set " : " --set ") + setting.path + '=' + setting.value;
     else
-      answer.lines.push_back({.figure = "Write", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
+      answer.lines.push_back({.figure = "Setting", .words = analysis::plain(as_written(setting)), .topic = analysis::AnswerLine::Topic::setting});
   }
   analysis::add_line({"Run with", analysis::plain(options)}, answer.lines);
   const std::string at = has_conditions() ? " at " + AxisWords(*space_).conditions(pick_->point) : "";

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <span>
 #include <string>
 #include <utility>
@@ -47,16 +46,20 @@ std::string brief_cost_words(const Advice& advice) {
 }
 
 // The defaults of requirements come first, because they choose the design.
-std::vector<std::string> all_assumptions(const Advice& advice, analysis::ClusterFigures figures) {
+AnswerLine assumed_line(const Advice& advice, analysis::ClusterFigures figures) {
   const Needs& needs = advice.needs;
-  std::vector<std::string> all;
-  if (!needs.per_s && !needs.peak_per_s && !needs.start) all.push_back("a load of " + load_amount(Needs::usual_load, needs));
-  if (std::string release = newer_release_said(needs); !release.empty()) all.push_back(std::move(release));
-  if (!needs.uptime && !needs.promise) all.push_back(analysis::level_text(needs.asked_uptime()) + " is enough");
+  std::vector<std::string> defaults;
+  if (!needs.per_s && !needs.peak_per_s && !needs.start) defaults.push_back("a load of " + load_amount(Needs::usual_load, needs));
+  if (std::string release = newer_release_said(needs); !release.empty()) defaults.push_back(std::move(release));
+  if (!needs.uptime && !needs.promise) defaults.push_back("an availability target of " + analysis::level_text(needs.asked_uptime()));
   figures.cluster.is_task_assumed = figures.cluster.is_task_assumed && needs.start;  // Otherwise a warning says it.
-  for (std::string& one : analysis::assumptions_of(figures, advice.report.subject)) all.push_back(std::move(one));
-  if (!advice.estimated_trips.empty()) all.emplace_back("round-trip times");
-  return all;
+  AnswerLine line = analysis::assumptions_line(figures, advice.report.subject, analysis::ScoreDetail::brief);
+  const std::string of_figures = std::exchange(line.words, {});
+  const auto add = [&](const std::string& sentence) { line.words += line.words.empty() ? sentence : ". " + analysis::capitalized(sentence); };
+  if (!defaults.empty()) add("by default, the advice uses " + analysis::listed(defaults));
+  if (!of_figures.empty()) add(of_figures);
+  if (!advice.estimated_trips.empty()) add("the round-trip times are estimates");
+  return line;
 }
 
 // The description of the choice follows the headline. The lines below the board replace most of its notes.
@@ -78,34 +81,32 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   answer.next.front() += answer.next.front().empty() ? "More: --full" : ". More: --full";
   if (whole.board) answer = {.title = answer.title, .alarms = answer.alarms, .sentences = {}, .lines = {}, .next = answer.next};
   const analysis::ClusterFigures figures = figures_of_choice(advice);
-  using enum analysis::BriefLines::Need;
-  analysis::BriefLines lines;
+  answer.lines.clear();
+  const auto add = [&](AnswerLine line) { analysis::add_line(std::move(line), answer.lines); };
   analysis::NamedScorecard own = scorecard_of_choice(advice);
   for (analysis::Score& score : own.card)
     if (score.row->metric == analysis::named::cost_month && std::isfinite(advice.choice->figures.cost)) score.words = brief_cost_words(advice);
   constexpr std::size_t lines_up_to_availability = 3;  // The board has the figures of the others.
   std::size_t count = 0;
   for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief))
-    if (++count <= lines_up_to_availability || !whole.board || line.mark == AnswerLine::Mark::bad) lines.add(std::move(line));
-  if (whole.board) lines.add(analysis::extrapolation_line(figures), important);
-  lines.add(yearly_bills_line(advice));
-  lines.add(assumed_costs_line(advice), always);
-  lines.add(platforms_line(advice), always);
-  lines.add(rebuild_line(advice), always);
-  lines.add(tiered_storage_line(advice), always);
-  const bool must_set_clients = !client_plan(advice.needs, advice.choice->design.site.regions.size()).words.empty();
-  lines.add(library_line(advice), must_set_clients ? always : useful);
-  lines.add(next_step_line(advice), important);
-  lines.add({"Break-even", analysis::plain(advice.break_even)}, important);
-  lines.add({"Worst case", worst_failure_said(own.card)}, important);
-  lines.add(analysis::unsealing_line(figures), important);
+    if (++count <= lines_up_to_availability || !whole.board || line.mark == AnswerLine::Mark::bad) add(std::move(line));
+  if (whole.board) add(analysis::extrapolation_line(figures));
+  add(yearly_bills_line(advice));
+  add(assumed_costs_line(advice));
+  add(platforms_line(advice));
+  add(rebuild_line(advice));
+  add(tiered_storage_line(advice));
+  add(library_line(advice));
+  add(next_step_line(advice));
+  add({"Break-even", analysis::plain(advice.break_even)});
+  add({"Worst case", worst_failure_said(own.card)});
+  add(analysis::unsealing_line(figures));
   for (const AnswerLine& line : whole.lines)
-    if (line.figure == gives_up_figure) lines.add(line, useful);
-  for (const AnswerLine& line : {disaster_line(advice), backup_line(advice), analysis::power_loss_line(figures)}) lines.add(line, useful);
-  lines.assume(all_assumptions(advice, figures));
+    if (line.figure == gives_up_figure) add(line);
+  for (const AnswerLine& line : {disaster_line(advice), backup_line(advice), analysis::power_loss_line(figures)}) add(line);
   if (!advice.fits)
-    for (const Reason& way : advice.ways_out) lines.add({way.subject, with_options(way)});
-  lines.fit_into(answer, std::numeric_limits<std::size_t>::max());
+    for (const Reason& way : advice.ways_out) add({way.subject, with_options(way)});
+  add(assumed_line(advice, figures));
   if (whole.board) {
     answer.board = brief_board(whole);
     answer.spacing = analysis::ShortAnswer::Spacing::before_tables;

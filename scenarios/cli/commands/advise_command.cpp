@@ -159,8 +159,8 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
       return Exit::input_or_output;
     }
     const std::string gate = scenario_next_to(arguments.helm);
-    book.answer.next.push_back("Wrote the Helm values to " + arguments.helm + ". Follow the instructions at the top of that file." +
-                               (gate.empty() ? "" : " For CI: " + gate));
+    book.answer.next.push_back("Wrote the Helm values to " + arguments.helm + ". Follow the instructions at its top.");
+    if (!gate.empty()) book.answer.next.push_back("The scenario for your CI gate is " + gate + '.');
   }
   if (const Exit printed = print_advice(advice, book, arguments); printed != Exit::fine) return printed;
   if (!arguments.space.empty()) {

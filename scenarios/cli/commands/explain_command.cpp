@@ -50,6 +50,8 @@ Exit explain(const Arguments& arguments) {
   if (!arguments.full && !arguments.against_reference) book.answer.next.emplace_back("All causes, locations and improvements: --full");
   const auto written = out->write([&](Format of_file) { return explanation_text(evaluation, book, of_file); });
   if (!written) log_errors(written.error());
+  if (format == Format::table && !arguments.full)
+    std::erase_if(book.answer.lines, [](const analysis::AnswerLine& line) { return line.figure == "Evidence" || line.figure == "Clients"; });
   const Exit printed = format == Format::table ? print(book, arguments) : print(explanation_text(evaluation, book, format));
   const Exit ended = exit_after({explained.stop, explained.broken});
   return ended != Exit::fine ? ended : written ? printed : Exit::input_or_output;

@@ -142,7 +142,7 @@ CheckedFile checked_journal(const std::filesystem::path& path) {
   if (!journal) return with_outcome(std::move(file), journal, {}, Exit::input_or_output);
   if (is_identity_of_batch(journal->identities().front())) file.kind = "the journal of a batch";
   const auto is_work = [](const Journal::Entry& entry) { return entry.unit.points > 0; };
-  file.size = analysis::counted(static_cast<std::uint64_t>(std::ranges::count_if(journal->entries(), is_work)), "finished work items");
+  file.size = analysis::counted(static_cast<std::uint64_t>(std::ranges::count_if(journal->entries(), is_work)), "finished units");
   for (const std::string& damage : journal->damage()) file.warnings += rendered_for_validate({{Place{}, damage}}, {}, "warning");
   return file;
 }

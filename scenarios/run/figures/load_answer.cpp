@@ -122,7 +122,7 @@ Metrics solve(const Scenario& scenario, const world::Options& world, std::size_t
   const auto lost = [&](const char* name, const auto& worst, const auto& which) {
     const workload::Loss loss = worst(deployment);
     const std::string tried =
-        loss.looked_at < loss.of ? ", the worst of " + std::to_string(loss.looked_at) + " of " + std::to_string(loss.of) + " tried" : std::string();
+        loss.looked_at < loss.of ? ", the worst in a sample of " + std::to_string(loss.looked_at) + " out of " + std::to_string(loss.of) : std::string();
     out.push_back(throughput(at + name, loss.left, deployment, "; " + which(loss) + " lost" + tried));
     add_band(cluster, fastest ? worst(*fastest).left.per_s : 0, out.back());
     limit_to_healthy(out.front(), out.back());

@@ -37,7 +37,7 @@ std::string input_value(const Ranking::Decider& decider, double value) {
 
 std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   const Ranking& ranking = pair.ranking;
-  std::vector<std::string> sentences{fmt::format("The ranking is {}: {} has less downtime in {}.",
+  std::vector<std::string> sentences{fmt::format("The ranking is {}. The design '{}' has less downtime in {}.",
                                                  ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking),
                                                  analysis::plain(pair.winner), draws_said(ranking))};
   if (!ranking.decider) return sentences;
@@ -45,8 +45,8 @@ std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   if (decider.of == DeciderOf::simulation_noise)
     sentences.emplace_back("The difference is within the simulation noise. More replications may settle it.");
   else if (decider.turns_at)
-    sentences.push_back(fmt::format("The ranking depends on {}, assumed to be {}. If it is {} {}, {} has less downtime.", input_said(decider),
-                                    input_value(decider, decider.base), *decider.turns_at < decider.base ? "below" : "above",
+    sentences.push_back(fmt::format("The ranking depends on {}, assumed to be {}. If it is {} {}, the design '{}' has less downtime.",
+                                    input_said(decider), input_value(decider, decider.base), *decider.turns_at < decider.base ? "below" : "above",
                                     input_value(decider, *decider.turns_at), analysis::plain(pair.loser)));
   else
     sentences.push_back(fmt::format("The ranking depends most on {}, assumed to be {}.", input_said(decider), input_value(decider, decider.base)));

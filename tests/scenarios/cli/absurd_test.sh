@@ -33,7 +33,7 @@ expect 3 "100,000 brackets" sh -c 'head -c 100000 /dev/zero | tr "\0" "[" | "$NI
 # The largest cluster that is allowed can be read and simulated.
 expect 0 "2,000 brokers and 20,000 partitions" "$NINES" validate small.yaml --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
 expect 0 "what they carry, in a moment" "$NINES" run --full small.yaml -q --replications 1 --max-time 3s --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
-says out "of 2000 tried"
+says out "out of 2000"
 
 mkdir nothing
 expect 8 "a folder without scenarios" "$NINES" validate nothing

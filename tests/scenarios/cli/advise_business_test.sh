@@ -22,7 +22,7 @@ flat "This design has no safety margin"
 # Cities, currencies and areas.
 expect 0 "Germany" "$NINES" advise --full --region Frankfurt --data-in DE --load 5M/year --busiest-day 150k --tasks 10 --budget '2,500 EUR' \
   --machine m6i.xlarge --write germany.yaml
-for text in "5,000,000 instances a year in Frankfurt (eu-central-1)" "20,000 on each of 250 days; 150,000 on the busiest day, in 8 hours: 5.21 instances/s" \
+for text in "5,000,000 instances a year in Frankfurt (eu-central-1)" "20,000 on each of 250 days, with 150,000 on the busiest day within 8 hours. That is 5.21 instances/s" \
   "EUR a month; the budget is 2,500" "AWS has no second region in Germany"; do flat "$text"; done
 says germany.yaml "place: same-region"
 expect 2 "outside the EU" "$NINES" advise --region zurich --data-in eu

@@ -118,7 +118,7 @@ class Files(InAFolder):
                           ("in/headless.yaml", "error"), ("in/io.yaml", "error"), ("in/typo.yaml", "error")])
         self.assertEqual(first["skipped"], sorted("in/" + name for name in others))
         self.assertEqual(self.batch(*words, code=3), first, "its own output must not change the next run")
-        self.assertIn("1 scenario: 1 not judged", self.call("run", "in/a/deep", *EXACT).stdout)
+        self.assertIn("1 scenario, with no requirements to check", self.call("run", "in/a/deep", *EXACT).stdout)
 
     def test_the_exit_code_is_the_first_of_its_order(self):
         self.write(".", {"0.yaml": MET, "4.yaml": MISSED, "3.yaml": BROKEN["key.yaml"], "7.yaml": SMALL + "expect: [downtime.minutes_per_year <= 300]\n"})

@@ -93,7 +93,7 @@ class BusinessCase(unittest.TestCase):
 
     def test_larger_disks_are_advised_from_their_break_even_on(self):
         call = "advise --region frankfurt --machine m7i.xlarge --only regions=1 --only brokers=3 --only partitions=3 --downtime-cost "
-        even = amount(r"with disks of \d+ GiB\..*less than # USD, the total cost is lowest with the option “Disks of", self.nines(call + "100000"))
+        even = amount(r"with disks of \d+ GiB\..*less than # USD, the total is lowest with the option “Disks of", self.nines(call + "100000"))
         self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"type m7i.xlarge\. .*more than .* with the option “Disks of")
 
     def test_a_sweep_recommends_the_lowest_total_and_writes_the_lowest_bill(self):
@@ -116,7 +116,7 @@ class BusinessCase(unittest.TestCase):
 
     def test_an_advice_names_the_keep_alive_that_its_zones_need(self):
         said = self.nines("advise --region frankfurt --profile nats-2.14 --machine m6i.xlarge -o paper.md")
-        self.assertIn("in nats.go, set PingInterval to 20 s", said)
+        self.assertIn("set PingInterval to 20 s in nats.go", said)
         self.assertRegex((self.folder / "paper.md").read_text(), r"(?s)### Requirements.*Zones.*at least 3.*## All figures")
         self.assertIn("Not met: loss.zone.seconds", self.nines("run advice.yaml --method exact --set cluster.client.keepAlive=5min", 4))
 

@@ -91,10 +91,10 @@ class ClientLibraries(unittest.TestCase):
     def test_the_answer_names_the_library_and_what_is_assumed(self):
         self.write("camunda-8.9")
         said = self.text("run c.yaml --method exact")
-        self.assertIn("Clients assumed: Java client (REST), via a Service", said)
+        self.assertIn("Clients the model assumes that clients use the Java client (REST) and connect through a Service", said)
         self.assertRegex(said, r"After losing a node, \d+ % of job workers stall for 2\.\d min")
         self.write("nats-2.14", "library: nats-go")
-        self.assertIn("Clients nats.go; assumed: PingInterval 2 min", self.text("run c.yaml --method exact"))
+        self.assertIn("Clients your clients use nats.go. The model assumes that they stop reconnecting after 2.1 min, and PingInterval is 2 min", self.text("run c.yaml --method exact"))
 
     def test_a_keep_alive_is_obeyed_and_warned_of_if_the_library_cannot_reach_it(self):
         for profile, warns in (("camunda-8.9", True), ("nats-2.14", False)):
@@ -118,7 +118,7 @@ class ClientLibraries(unittest.TestCase):
     def test_mistakes_are_named_with_what_would_be_right(self):
         for profile, client, code, words in (
                 ("nats-2.14", "library: nats.go", 3, "nats-go"),
-                ("nats-2.14", "options: {pingInterval: 5s}", 3, "it has PingInterval"),
+                ("nats-2.14", "options: {pingInterval: 5s}", 3, "It has PingInterval"),
                 ("consul-1", "options: {ping: 5s}", 3, "set client.library"),
                 ("nats-2.14", "library: etcd-go", 0, "a client of etcd, not of NATS"),
                 ("etcd-3.6", "library: etcd-go, options: {DialKeepAliveTime: 2s}", 0, "uses 10s"),
@@ -130,12 +130,12 @@ class ClientLibraries(unittest.TestCase):
     def test_advice_names_real_settings_and_the_address_for_several_regions(self):
         call = "advise --profile camunda-8.10 --region frankfurt --load 10/s --machine m7i.large "
         said = self.text(call + "--rto 60s --write a.yaml --helm v.yaml")
-        self.assertRegex(said, "global load balancer .* use a proxy that removes a dead or frozen server within 11 s")
+        self.assertRegex(said, "global load balancer .* Use a proxy that removes a dead or frozen server within 11 s")
         self.assertIn("DNS failover", " ".join((self.folder / "v.yaml").read_text().replace("#", "").split()))
         self.call("run a.yaml --method exact")
         for setting in ("cluster.client.via.failsOverAfter=2min", "cluster.client={via: {failsOverAfter: 30s}}"):
             self.call("run a.yaml --method exact", setting, codes=(4,))
-        self.assertIn("no known setting makes clients recover fast enough", self.text(call + "--rto 30s", codes=(4,)))
+        self.assertIn("No known setting makes clients recover fast enough", self.text(call + "--rto 30s", codes=(4,)))
 
     def test_clients_wait_for_their_address_after_the_loss_of_a_region(self):
         for settings in ((), ("cluster.client.via.kind=proxy",)):

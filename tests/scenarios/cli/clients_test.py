@@ -135,7 +135,7 @@ class Clients(unittest.TestCase):
 
     def test_explain_proposes_a_shorter_keep_alive(self):
         said = self.text("explain nats-three-zones")
-        self.assertRegex(said, r"set PingInterval to 20 s\. This avoids \d+ % of the failed requests")
+        self.assertRegex(said, r"set PingInterval to 20 s in nats\.go\. This avoids \d+ % of the failed requests")
 
     def test_explain_names_tokens(self):
         self.assertRegex(self.text("explain camunda-separate-programs"), r"Best change make tokens valid for 1 h")

@@ -28,12 +28,12 @@ says out "over the years"
 
 expect 0 "three members or five" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q
 tr -s ' \n' ' ' <out >joined
-says joined "etcd-five-nodes: 290 USD more than etcd-three-zones. It loses its quorum less often (once in 29 years instead of 12), but sustains 8 % less load."
+says joined "The design 'etcd-five-nodes' costs 290 USD more than 'etcd-three-zones'. It loses its quorum less often (once in 29 years instead of 12), but sustains 8 % less load."
 grep -qE "partitions|ranking|saves" out && fail "the board has a difference that does not exist, or a ranking of equal figures"
 expect 0 "three members or five, in full" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q --full
 tr -s ' \n' ' ' <out >joined
 says joined "Both are down for about"
-says joined "a month less. However, it is less safe: it tolerates 1 failed member instead of 2 failed members."
+says joined "a month less. However, it is less safe. It tolerates 1 failed member instead of 2 failed members."
 says out "Zone fails"
 grep -qE "partitions|The ranking" out && fail "a difference that does not exist, or a ranking of equal figures"
 expect 0 "a price of downtime" "$NINES" compare camunda-single-zone camunda-three-zones --method exact -q --full

@@ -70,7 +70,7 @@ class Consequences(unittest.TestCase):
         self.assertIn("rack partitions", said)
         self.assertNotIn("rack queues", said)
         said = self.text("explain rabbitmq-three-zones", "faults.partition={scope: cluster, effect: stop, rate: 1/year, duration: 10h}")
-        self.assertIn("Downtime from partitions", said)
+        self.assertIn("Downtime comes mainly from partitions", said)
 
     def test_people_who_fail_over_do_not_restore(self):
         lost = self.metrics("run camunda-two-regions-failover --method exact", "cluster.replication=3", "operations.backup={every: 1h}",

@@ -22,7 +22,7 @@ costs:
 YAML
 expect 0 "the golden bill" "$NINES" cost golden.yaml --as-of 2024-08-01
 says out "golden: 1,213 USD a month"
-says out "Machines      841 USD: m6i.xlarge, 6 nodes of pool nodes in us-east-1"
+says out "Machines      841 USD for 6 nodes in us-east-1 (m6i.xlarge, pool 'nodes')"
 says out "staff and licences"
 silent err
 expect 0 "the golden bill for programs" "$NINES" cost golden.yaml --format csv -q

@@ -62,9 +62,9 @@ class LongOutage(unittest.TestCase):
                     self.assertAlmostEqual(failed_s, expected_s, delta=0.12 * expected_s + ELECTIONS_S, msg=road)
 
     def test_the_commands_name_the_option(self):
-        remedy = "in nats.go, set MaxReconnects to -1"
+        remedy = "set MaxReconnects to -1 in nats.go"
         said = self.call("run nats-three-zones --method exact --jobs 1 --full")
-        self.assertIn("gives up after 2.1 min (MaxReconnects 60; -1 prevents that)", said)
+        self.assertIn("stop reconnecting after 2.1 min (MaxReconnects is 60, and -1 prevents that)", said)
         self.assertIn(remedy, self.call("incident nats-three-zones --fault operator-slip --for 5min"))
         self.assertIn(remedy, self.call("explain nats-three-zones --jobs 1"))
         self.assertIn(remedy, self.call("advise --profile nats-2.14 --region us-east-1 --load 100/s --jobs 1"))

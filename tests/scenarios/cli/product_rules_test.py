@@ -216,7 +216,7 @@ class ProductRules(unittest.TestCase):
             self.text(f"fuzz --profile {profile} --seeds 20")
             for call in ("run s.yaml --replications 5", "explain s.yaml", f"advise --profile {profile} --region us-east-1 --load 20/s"):
                 answer = self.text(call + " --full")
-                self.assertIn("elections and capacity assumed, not measured", answer)
+                self.assertIn("election times and capacity are assumed, not measured", answer)
                 self.assertEqual("Unsealing by hand: 20 min after a crash" in answer, profile == "vault", answer)
 
 

@@ -126,22 +126,22 @@ class Choices(Commands):
     def test_an_slo_is_about_requests_and_explain_gives_their_causes(self):
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%"), r"SLO +✗ not met: requests fail \S+ times as often")
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.5%"), "SLO +✓ met")
-        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +roughly from link failures between sites 9\d %")
+        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +most often because of link failures between sites\s+\(about\s+9\d\s%\)")
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
-        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone outage is 3 replicas, 3 zones")
-        self.assertRegex(plain(said), r"Best design .*but it is less safe than replicas 3, zones 3: if a zone is destroyed.*if a zone fails, all requests")
+        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone outage is '3 replicas, 3 zones'")
+        self.assertRegex(plain(said), r"Best design .*However, it is less safe than 'replicas 3, zones 3'\. If a zone is destroyed.*If a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
         self.assertRegex(said, r"(?m)^ +3 +3 +shortlist +✓ met")
 
     def test_the_best_design_under_conditions_says_what_it_gives_up(self):
         said = self.nines("sweep camunda-three-zones --vary zones=1,3 --vary load=50/s,100/s --section scorecard -o s.html")
-        gives_up = "but at load 50/s, zones 1 is less safe than zones 3: if a zone is destroyed"
-        self.assertIn("Choice zones 1 under all conditions; " + gives_up, plain(said))
+        gives_up = "at load 50/s, zones 1 is less safe than 'zones 3'. If a zone is destroyed"
+        self.assertIn("Choice zones 1 under all conditions. However, " + gives_up, plain(said))
         self.assertEqual(re.findall(r"(?m)^> (\d) +(\d+)/s ", said), [("1", "50"), ("1", "100")], said)
         self.assertEqual(len(re.findall(r"(?m)^ +1 +\d+/s +best +zones 3 ", said)), 2, said)
-        self.assertIn(gives_up[4:], page_data(self.folder / "s.html")["designs"]["gives_up"])
+        self.assertIn(gives_up, page_data(self.folder / "s.html")["designs"]["gives_up"])
 
     def test_an_advice_has_the_same_rows_with_helm(self):
         call = "advise --region frankfurt --load 20,000/day --tasks 10 --data-in eu --machine m6g.large --only regions=1"
@@ -153,7 +153,7 @@ class Choices(Commands):
 
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
-        self.assertRegex(said, r"(?m)^5 replicas: .* more than 3 zones\. It loses its quorum less often \(once in \d+ years instead of")
+        self.assertRegex(" ".join(said.split()), r"The design '5 replicas' costs \S+ \w+ more than '3 zones'\. It loses its quorum less often \(once in \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]

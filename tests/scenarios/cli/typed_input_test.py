@@ -266,7 +266,7 @@ class Options(InFolder):
     def test_every_command_takes_the_general_options(self) -> None:
         self.nines("cost", "etcd-three-zones", "-j1")
         self.nines("incident", "etcd-three-zones", "-j1", "--fault", "stop", "--for", "5s", "--length", "20s")
-        commands = re.search("there are (.*)", self.nines("zzzzzz", code=2).stderr).group(1).split(", ")
+        commands = re.search("the choices are (.*)", self.nines("zzzzzz", code=2).stderr).group(1).split(", ")
         self.assertGreater(len(commands), 15)
         for command in commands:
             errors = self.nines(command, "-q", "--verbose", "-j0", code=2).stderr  # The wrong value keeps the command from starting.

@@ -110,14 +110,14 @@ class Unpinned(unittest.TestCase):
             self.assertEqual((nines(*call).returncode, nines(*call, *SCHEDULER).returncode), (0, 4))
 
     def test_only_kubernetes_with_more_brokers_than_replicas_needs_pinning(self):
-        self.assertIn("pinned brokers", said("run", *SIX, "--method", "exact"))
+        self.assertIn("brokers pinned to zones", said("run", *SIX, "--method", "exact"))
         self.assertIn("any one zone if its brokers are pinned", said("explain", *SIX))
         for scenario in (["camunda-three-zones"], SIX + settings("operations.platform=vm")):
             self.assertNotIn("pinned", said("run", *scenario, "--method", "exact"))
 
     def test_explain_proposes_to_pin(self):
         text = said("explain", *SIX, *SCHEDULER)
-        self.assertRegex(text, "median layout .* change pin each broker to a zone.* Write cluster.spread: zone")
+        self.assertRegex(text, "median layout .* change pin each broker to a zone.* Setting cluster.spread: zone")
         self.assertNotIn("survives the loss of any one zone", text)
 
     def test_a_spread_constraint_is_imported_as_chance_and_every_command_says_so(self):

@@ -5,7 +5,7 @@ set -f
 calm="--set catalogs.faults=none --set simulation.replications=1 --set cluster.service.storage=0 --set expect=[throughput.healthy>=100/s]"
 
 expect 0 "run" "$NINES" run camunda-three-zones $calm --method exact
-says out "untested above 274/s"
+says out "untested above 274 instances/s"
 expect 0 "JSON" "$NINES" run camunda-three-zones $calm --method exact --format json
 says out '"beyond_measured": true'
 says out '"throughput.measured"'

@@ -87,7 +87,7 @@ class Verdicts(unittest.TestCase):
 
     def test_explain_begins_with_the_miss_and_its_remedy_works(self):
         self.assertRegex(self.text("explain cold.yaml"),
-                         r"^shop: [^!]*! Not met: rto <= 1h .* Remedy keep a warm standby .* Write operations.standby.kind: warm Avail")
+                         r"^shop: [^!]*! Not met: rto <= 1h .* Remedy keep a warm standby .* Setting operations.standby.kind: warm Avail")
         stale = ("operations.backup.every=24h",)
         remedy = [f"{row['path']}={row['value']}" for row in self.data("explain cold.yaml", *stale)["remedy"]["rows"]]
         self.assertEqual(len(remedy), 2)
@@ -96,13 +96,13 @@ class Verdicts(unittest.TestCase):
     def test_explain_writes_only_changes_that_were_judged_together(self):
         text = self.text("explain etcd-three-zones")
         self.assertRegex(text, r"Best change copy the data to another region every day.*saves 1\d min of downtime a year")
-        self.assertEqual(text.count("Write"), 2)
+        self.assertEqual(text.count("Setting"), 2)
 
     def test_the_terminal_and_the_paper_recommend_the_same_design(self):
         text = self.text("compare cold.yaml warm.yaml two.yaml --method exact --full -o c.html", more=("--title", "Our plan", "--author", "Ada"))
-        self.assertRegex(text, r"Recommended: warm\.yaml, for .* cold\.yaml, costs \S+ USD less, but is ruled out")
+        self.assertRegex(text, r"Recommended: warm\.yaml, for .* 'cold\.yaml'\. It costs \S+ USD less, but is ruled out")
         self.assertRegex(text, "Worth it.* no: it is ruled")
-        self.assertIn("the cheapest, but it is less safe than two.yaml: if a region is destroyed, it loses up to 11 min of data instead of none", text)
+        self.assertIn("the cheapest. However, it is less safe than two.yaml. If a region is destroyed, it loses up to 11 min of data instead of none", text)
         page = (self.folder / "c.html").read_text()
         for words in ("Recommended: warm.yaml, for", "3 zones, warm standby (warm.yaml)", "Camunda 8.9", "Region eu-west-3", "Our plan", "Ada"):
             self.assertIn(words, page)

@@ -235,7 +235,7 @@ class Neighbours(Split):
         files = self.one_file_each("old", *etcd())
         self.write("old/own.yaml", {"apiVersion": "nines/v1", "kind": "Scenario", "from": "values.yaml"})
         self.write("old/values.yaml", {"orchestration": {"clusterSize": "3"}})
-        self.assertIn("Skipped: 1 cluster without", self.nines("validate old"))
+        self.assertIn("Skipped 1 cluster without", self.nines("validate old"))
         self.assertEqual(sorted(self.answer(f"run old {QUICK}")["skipped_clusters"]), sorted(files.split()))
         self.assertEqual(len(self.answer(f"run old {files} {QUICK}")["scenarios"]), 2)
 

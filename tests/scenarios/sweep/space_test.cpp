@@ -85,7 +85,8 @@ TEST(Space, NamesTheValuesThatCannotMeet) {
   const Space space = valid("{axes: {cluster.brokers: [3, 5], cluster.replication: [3, 5]}}");
   const auto scenario = space.scenario(1);
   ASSERT_FALSE(scenario.has_value());
-  EXPECT_EQ(lines(scenario.error()), "13:66: a replication factor of 5 needs at least as many brokers, but the cluster has 3 (at cluster.brokers=3, cluster.replication=5)\n");
+  EXPECT_EQ(lines(scenario.error()),
+            "13:66: a replication factor of 5 needs at least as many brokers, but the cluster has 3 (at cluster.brokers=3, cluster.replication=5)\n");
   EXPECT_TRUE(space.scenario(3).has_value());
 }
 
