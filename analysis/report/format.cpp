@@ -59,7 +59,7 @@ std::string number(const Metric& metric, double value, Side side) {
   }
   if (metric.unit == "s") return human_time(value, 3);
   if (metric.unit == "B/s") return significant(value / 1e6, 3) + " MB/s";
-  if (metric.unit == "1/s") return significant(value, 3) + " per second";
+  if (metric.unit == "1/s") return significant(value, 3) + "/s";
   if (metric.unit.ends_with("/month") || is_expected_cost(metric.name)) {
     const std::string amount = fixed(std::fabs(value), 2);
     const auto point = amount.find('.');  // 285.998 is 286.00: the whole part is rounded with the rest.

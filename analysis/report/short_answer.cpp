@@ -176,7 +176,6 @@ class Writer {
   static void reword_for_brief(const ClusterFigures& figures, Score& score) {
     const std::string& metric = score.row->metric;
     if (metric == named::throughput_healthy) score.words = brief_throughput_words(figures);
-    if (metric == named::throughput_zone_lost) score.title = "After a " + score.title.substr(score.title.rfind(' ') + 1) + " fails";
     if (metric == named::latency_p99 && score.words == "overloaded") score.words = "is unbounded, because the cluster is overloaded";
   }
 

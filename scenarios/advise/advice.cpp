@@ -77,7 +77,7 @@ Wording missing_prices(const Needs& needs, const Offer& offer) {
 
 // Where the title of the advice says that the cluster runs.
 std::string advised_place(const Needs& needs, const Offer& offer) {
-  if (needs.has_own_sites()) return "your own sites";
+  if (needs.has_own_sites()) return "your own data centres";
   if (needs.start)
     if (const Site site = own_site(*needs.start); site.regions.size() > 1) return site.words();
   return needs.business.is_named_by_city ? offer.city + " (" + offer.region + ')' : offer.region;

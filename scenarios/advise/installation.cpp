@@ -148,7 +148,7 @@ Result<void> check_business(const Needs& needs, const Offer& offer, const Profil
     return fail(Place{},
                 "prices for managed storage are known only for --storage rdbms on AWS, Azure and Google, and for --storage opensearch on AWS");
   if (!offer.is_own && (needs.runs_on() == Platform::bare_metal))
-    return fail(Place{}, "--platform bare-metal needs your own sites and machines. Use --sites and --machines, or a requirements file");
+    return fail(Place{}, "--platform bare-metal needs your own data centres and machines. Use --sites and --machines, or a requirements file");
   if (business.busiest_day && business.load && *business.busiest_day < 0.999 * profile_of(needs).per_day)
     return fail(Place{}, fmt::format("--busiest-day is less than the {} instances of a normal day", analysis::said(profile_of(needs).per_day)));
   return {};

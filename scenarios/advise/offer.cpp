@@ -86,7 +86,7 @@ void add_machine(const OwnMachine& machine, Offer& offer) {
 
 Offer own_offer(const Premises& premises) {
   Offer offer{.cloud = "own-hardware",
-              .title = "your own sites",
+              .title = "your own data centres",
               .region = premises.sites.front().name,
               .has_prices = true,
               .currency = premises.machines.front().machine.month.value_or(cost::Money{}).currency,

@@ -164,7 +164,7 @@ Errors read_disk_price(const Node& node, Premises& premises) {
 Result<void> check_premises(const Premises& premises) {
   if (premises.sites.empty()) {
     if (premises.machines.empty() && premises.trips.empty() && !premises.disk_price) return {};
-    return fail(Place{}, "machines, round trips and the disk price describe your own sites, but 'sites' is missing");
+    return fail(Place{}, "machines, round trips and the disk price describe your own data centres, but 'sites' is missing");
   }
   Errors errors;
   if (premises.machines.empty())

@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-aks
-  question: "What does the reference size on AKS promise its users, and what does it cost?"
+  question: "How available is the reference installation on AKS, and what does it cost?"
 catalogs: {prices: azure, distances: azure}
 topology:
   regions:

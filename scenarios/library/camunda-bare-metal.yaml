@@ -7,7 +7,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-bare-metal
-  question: "What do three servers of one's own promise, when repairs wait for working hours?"
+  question: "How available are three on-premises servers if repairs wait for working hours?"
 catalogs: {prices: own-hardware, faults: on-prem}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What do second processes of Connectors and Optimize buy? Both are single in the charts and stateless; Optimize's importer may work once only and stays single, and inbound
+# How much does a second instance of Connectors and Optimize help? Both are single in the charts and stateless; Optimize's importer may work once only and stays single, and inbound
 # connectors that run twice have to be idempotent (camunda-docs, reference-architecture.md@030655e). Compare call-out, be-called and read-reports with camunda-one-program.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-connectors-and-optimize
-  question: "What do second processes of Connectors and Optimize buy?"
+  question: "How much does a second instance of Connectors and Optimize help?"
 catalogs: {prices: aws}
 topology:
   regions:

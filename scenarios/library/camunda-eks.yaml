@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What does Camunda's reference installation on EKS promise its users, and what does it cost? Six m6i.xlarge over three zones, OpenSearch (three m7i.large.search of 50 GB,
+# How available is Camunda's reference installation on EKS, and what does it cost? Six m6i.xlarge over three zones, OpenSearch (three m7i.large.search of 50 GB,
 # three masters m5.large.search) and one Aurora instance from AWS (camunda/camunda-deployment-references e33e88a6d, aws/kubernetes/eks-single-region; the region
 # there is eu-west-2, here us-east-1, whose prices are published). The chart limits each broker to two cores. NAT gateways and the load balancer are on the bill;
 # the nodes' boot disks of 20 GiB, about 10 USD a month, are not.
@@ -7,7 +7,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-eks
-  question: "What does Camunda's reference installation on EKS promise its users, and what does it cost?"
+  question: "How available is Camunda's reference installation on EKS, and what does it cost?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-gke
-  question: "What does the reference size on GKE promise its users, and what does it cost?"
+  question: "How available is the reference installation on GKE, and what does it cost?"
 catalogs: {prices: gcp}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What are log-ins worth with one identity provider of one's own? A Keycloak of one process on the data machines, as Camunda's charts before 8.10 can bring it
+# How available is login with a self-hosted identity provider? A Keycloak of one process on the data machines, as Camunda's charts before 8.10 can bring it
 # (camunda-platform-helm 8.9, values.yaml). Whoever holds a token goes on until it expires. Compare with camunda-identity-external.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-identity-bundled
-  question: "What are log-ins worth with one identity provider of one's own?"
+  question: "How available is login with a self-hosted identity provider?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What are log-ins worth with the company's identity provider? Nothing of the scenario takes it down; its outages are a rate of the catalogue (external-outage, an assumption to be
+# How available is login with the company's identity provider? Nothing of the scenario takes it down; its outages are a rate of the catalogue (external-outage, an assumption to be
 # replaced by the provider's promise). A log-in needs the secondary storage too, as the catalogue has it. Compare with camunda-identity-bundled.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-identity-external
-  question: "What are log-ins worth with the company's identity provider?"
+  question: "How available is login with the company's identity provider?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What does it cost that an orchestration cluster logs in by the management cluster's identity provider? Its log-ins then need a Keycloak and a PostgreSQL that stand
+# How much availability is lost if an orchestration cluster uses the management cluster's identity provider? Its log-ins then need a Keycloak and a PostgreSQL that stand
 # elsewhere and are managed for another purpose. The price is the difference in capability.log-in.uptime to camunda-management-one, on the same machines.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-identity-of-management
-  question: "What does it cost that an orchestration cluster logs in by the management cluster's identity provider?"
+  question: "How much availability is lost if an orchestration cluster uses the management cluster's identity provider?"
 catalogs: {prices: aws}
 topology:
   regions:

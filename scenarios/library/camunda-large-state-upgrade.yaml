@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What does a large state cost in a rolling upgrade? Each broker opens 30 GiB when it starts, and is then often sent a snapshot of each partition. An
+# How does a large state affect a rolling upgrade? Each broker opens 30 GiB when it starts, and is then often sent a snapshot of each partition. An
 # update that waits for the broker only takes longer. This one goes on after five minutes, which is enough for a small state, and so stops the next
 # broker before the last one counts again. sweep-upgrade-state compares sizes and both ways of waiting.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-large-state-upgrade
-  question: "What does a large state cost in a rolling upgrade?"
+  question: "How does a large state affect a rolling upgrade?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What may be expected of Camunda 8 Run on a developer's machine? One process holds everything, and nobody but the developer starts it again: a scenario to try things out with,
+# How available is Camunda 8 Run on a developer's machine? One process holds everything, and nobody but the developer starts it again: a scenario to try things out with,
 # and no promise. Every rate of its faults (local-dev) is an assumption.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-local
-  question: "What may be expected of Camunda 8 Run on a developer's machine?"
+  question: "How available is Camunda 8 Run on a developer's machine?"
 catalogs: {prices: own-hardware, faults: local-dev}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What is the management cluster beside one orchestration cluster worth? Console, Web Modeler, Management Identity, Keycloak and PostgreSQL run once each, on three machines of
+# How available is the management cluster next to one orchestration cluster? Console, Web Modeler, Management Identity, Keycloak and PostgreSQL run once each, on three machines of
 # their own, which hold their pods also after a zone is lost; none of them is in the execution path (camunda-docs, reference-architecture.md@030655e).
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-management-one
-  question: "What is the management cluster beside one orchestration cluster worth?"
+  question: "How available is the management cluster next to one orchestration cluster?"
 catalogs: {prices: aws}
 topology:
   regions:

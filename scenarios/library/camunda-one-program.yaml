@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-one-program
-  question: "What do users of Camunda 8.9 see, where one program holds broker, gateway and web applications?"
+  question: "How available is Camunda 8.9, which runs broker, gateway and web applications in one process?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-openshift
-  question: "What does the reference size on OpenShift promise its users, and what does it cost?"
+  question: "How available is the reference installation on OpenShift, and what does it cost?"
 catalogs: {prices: aws}
 topology:
   regions:

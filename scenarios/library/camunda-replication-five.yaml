@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-replication-five
-  question: "What do five replicas of every partition gain over three zones?"
+  question: "How much does replication factor 5 help in three zones?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What is a cluster of three brokers without replication worth? Every partition stands on one machine: process instances can be started as long as one of the three runs
+# How available are three brokers without replication? Every partition stands on one machine: process instances can be started as long as one of the three runs
 # (uptime.any), and those of a partition go on only where its broker does (uptime.all). Compare with camunda-single-node: three machines, three single points of failure.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-replication-one
-  question: "What is a cluster of three brokers without replication worth?"
+  question: "How available are three brokers without replication?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-separate-programs
-  question: "What do users of Camunda 8.7 see, where gateways and web applications are programs of their own?"
+  question: "How available is Camunda 8.7, which runs gateways and web applications as separate services?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Do seven brokers over three zones gain what they cost? The ring does not close: brokers 6, 0 and 1 stand in zones a, a and b, and a partition of theirs has two of its three
+# Are seven brokers in three zones worth their cost? The ring does not close: brokers 6, 0 and 1 stand in zones a, a and b, and a partition of theirs has two of its three
 # replicas in one zone.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-seven-brokers
-  question: "Do seven brokers over three zones gain what they cost?"
+  question: "Are seven brokers in three zones worth their cost?"
 catalogs: {prices: aws}
 topology:
   regions:

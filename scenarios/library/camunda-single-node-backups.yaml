@@ -6,7 +6,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-single-node-backups
-  question: "How available is a single machine with hourly backups, how often does it fall back on one, and what does that cost?"
+  question: "How available is a single machine with hourly backups, how often is one restored, and what does that cost?"
 catalogs: {prices: aws, faults: cloud-vm}
 topology:
   regions:

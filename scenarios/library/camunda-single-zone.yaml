@@ -4,7 +4,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-single-zone
-  question: "What is lost when all three brokers stand in one zone?"
+  question: "How much availability is lost if all three brokers run in one zone?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-six-brokers
-  question: "What do six brokers over three zones carry more than three, and what does it cost?"
+  question: "How much more load do six brokers sustain than three, and what do they cost?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Is a managed secondary storage better than three nodes of one's own? It is somebody else's: its outages are a rate of the catalogue (external-outage, an assumption to be
+# Is a managed secondary storage better than three self-hosted nodes? It is somebody else's: its outages are a rate of the catalogue (external-outage, an assumption to be
 # replaced by the provider's promise), and no machine of the scenario takes it down. Compare with camunda-one-program.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-storage-external
-  question: "Is a managed secondary storage better than three nodes of one's own?"
+  question: "Is a managed secondary storage better than three self-hosted nodes?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# What does a single node of secondary storage cost users, while the brokers keep their nines? Operate, Tasklist, log-ins and REST queries read it and stop with it; brokers go on
+# How does a single-node secondary storage affect users while the brokers stay up? Operate, Tasklist, log-ins and REST queries read it and stop with it; brokers go on
 # and keep what they cannot export, until their disks are full. Compare with camunda-one-program, which has three nodes.
 apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-storage-one-node
-  question: "What does a single node of secondary storage cost users, while the brokers keep their nines?"
+  question: "How does a single-node secondary storage affect users while the brokers stay up?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -6,7 +6,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-three-regions-2-2-1
-  question: "Does a small third region carry the cluster over the loss of any region, with replicas 2-2-1?"
+  question: "With a small third region and replicas 2-2-1, does the cluster survive the loss of any region?"
 catalogs: {prices: aws}
 topology:
   regions:

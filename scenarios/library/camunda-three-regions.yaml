@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-three-regions
-  question: "What do three regions with one replica each promise, and what does the distance cost?"
+  question: "How available are three regions with one replica each, and what does the distance cost?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -6,7 +6,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-three-zones-by-node
-  question: "What is lost when the brokers in three zones are kept apart by node only, as the Helm chart does by default?"
+  question: "What happens if the brokers are spread over nodes but not over zones, which is the Helm chart's default?"
 catalogs: {prices: aws}
 topology:
   regions:

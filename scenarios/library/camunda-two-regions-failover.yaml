@@ -6,7 +6,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-two-regions-failover
-  question: "How long is the dual-region layout down when a region is lost and people fail over, and what is lost with it?"
+  question: "How long is the dual-region layout down until operators have failed over, and how much data is lost?"
 catalogs: {prices: aws}
 topology:
   regions:

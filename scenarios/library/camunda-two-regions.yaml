@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-two-regions
-  question: "Is the dual-region layout more available than three zones, before anybody steps in?"
+  question: "Is the dual-region layout more available than three zones if nobody intervenes?"
 catalogs: {prices: aws}
 topology:
   regions:

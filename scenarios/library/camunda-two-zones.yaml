@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-two-zones
-  question: "What does a second zone buy three brokers, when one of the two must hold two of them?"
+  question: "Does a second zone help three brokers, given that one zone must hold two of them?"
 catalogs: {prices: aws}
 topology:
   regions:

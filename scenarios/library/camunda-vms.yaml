@@ -6,7 +6,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: camunda-vms
-  question: "What do three virtual machines without Kubernetes promise their users, and what do they cost?"
+  question: "How available are three virtual machines without Kubernetes, and what do they cost?"
 catalogs: {prices: aws, faults: cloud-vm}
 topology:
   regions:

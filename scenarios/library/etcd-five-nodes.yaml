@@ -4,7 +4,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: etcd-five-nodes
-  question: "What do five members over three zones gain against three?"
+  question: "How much better are five members than three, in three zones?"
 catalogs: {prices: aws}
 topology:
   regions:

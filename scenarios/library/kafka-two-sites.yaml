@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: kafka-two-sites
-  question: "What does Kafka survive at two sites, with a third for a controller?"
+  question: "Which failures does Kafka survive at two sites, with a controller at a third?"
 catalogs: {prices: aws}
 topology:
   regions:

@@ -5,7 +5,7 @@ apiVersion: nines/v1
 kind: Scenario
 metadata:
   name: nats-three-zones
-  question: "How available is NATS JetStream in three zones, and what does a power failure lose?"
+  question: "How available is NATS JetStream in three zones, and how much data does a power failure destroy?"
 catalogs: {prices: aws}
 topology:
   regions:

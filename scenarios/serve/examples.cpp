@@ -42,7 +42,7 @@ constexpr ExampleRow example_rows[] = {
     {"Camunda: platforms", "camunda-local", "A developer's machine"},
 
     {"Camunda: components", "camunda-one-program", "One program (8.9)"},
-    {"Camunda: components", "camunda-separate-programs", "Separate programs (8.7)"},
+    {"Camunda: components", "camunda-separate-programs", "Separate services (8.7)"},
     {"Camunda: components", "camunda-connectors-and-optimize", "Connectors and Optimize"},
     {"Camunda: components", "camunda-storage-external", "Managed secondary storage"},
     {"Camunda: components", "camunda-storage-one-node", "Secondary storage on one node"},

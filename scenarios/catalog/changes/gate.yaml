@@ -46,7 +46,7 @@ protections:
   - keys: ["*clusterpartitionhandling"]   # RabbitMQ. Its operator has another default than the server.
     safe: [pause_minority, pause_if_all_down]
     before: "4.3"   # Later releases ignore it: rabbitmq/rabbitmq-server, release notes of 4.3.0.
-    why: both sides of a cut then accept writes
+    why: both sides of a network split then accept writes
   - keys: ["*defaultqueuetype", "*/xqueuetype", /queue/spec/type]   # RabbitMQ and its topology operator
     safe: [quorum, stream]
     default: classic
@@ -54,30 +54,30 @@ protections:
   - keys: [/stream/spec/storage]   # NATS' controller. The default is from nats-io/nack@f6dad09, deploy/crds.yml.
     safe: [file]
     default: memory
-    why: the data are then only in memory
+    why: the data is then only in memory
   - keys: [/keyvalue/spec/storage, /objectstore/spec/storage]
     safe: [file]
-    why: the data are then only in memory
+    why: the data is then only in memory
 
 # The gate fails if the number falls.
 copies:
   - keys: [/stream/spec/replicas, /keyvalue/spec/replicas, /objectstore/spec/replicas]
     default: 1
-    why: its replicas fall
+    why: it then has fewer replicas
   - keys: [/kafkatopic/spec/replicas, /topic/spec/replicationfactor, /consumer/spec/replicas, "*/xquoruminitialgroupsize", "*/xinitialclustersize"]
-    why: its replicas fall
+    why: it then has fewer replicas
   - keys: ["*defaultreplicationfactor"]
     default: 1
-    why: the replicas of new topics fall
+    why: new topics then get fewer replicas
   - keys: ["*defaulttopicreplications", "*quorumqueueinitialclustersize", "*quorumclustersize"]
     why: the default number of replicas falls
   - keys: ["*offsetstopicreplicationfactor", "*transactionstatelogreplicationfactor", "*internaltopicreplicationfactor"]
-    why: the replicas of an internal topic fall
+    why: an internal topic then gets fewer replicas
   - keys: ["/kafkatopic/*mininsyncreplicas", "*transactionstatelogminisr"]
-    why: the copies that a write needs fall
+    why: a write then needs fewer copies
   - keys: ["*mininsyncreplicas"]
     default: 1
-    why: the copies that a write needs fall
+    why: a write then needs fewer copies
 
 # The gate fails if such a resource is removed or renamed.
 holdData:
@@ -127,7 +127,7 @@ unique:
 mayRise:
   - keys: ["*/limits/memory", "*/limits/cpu", "*/limits/cpus", "*/memlimit", "/compose/services/#/cpus", "*/requests/storage", "*/storage/size",
            "*/storage/volumes/#/size", "*/persistence/storage", "*/persistence/size", "*/persistentvolume/size", "*/pvcsize"]
-    why: it only gives more room
+    why: it only adds headroom
 
 mayBeAdded:   # As a whole. A change inside of an existing one may matter.
   - keys: [/configmap/metadata, "/compose/volumes/*"]
@@ -138,7 +138,7 @@ minor:
   - keys: [/values/operate, /values/tasklist, /values/optimize, /values/connectors, /values/console, "/values/webmodeler*",
            /kafkaconnect, /kafkaconnector, /kafkabridge, /redpanda/spec/clusterspec/console]
     except: [/values/optimize/database, /values/optimize/enabled]   # They configure the brokers' exporter.
-    why: it belongs to another program
+    why: it belongs to another service
 
 # The rules from here to `otherAreas` make a change minor too, but not with --all-changes.
 #
@@ -232,7 +232,7 @@ safeValues:
     why: it only protects the data from deletion
   - keys: [/storageclass/allowvolumeexpansion]
     safe: ["true"]
-    why: it only gives more room
+    why: it only adds headroom
 
 # A first preferred anti-affinity is safe here. In Helm values, it could replace the chart's own rule.
 preferences:
@@ -252,7 +252,7 @@ safeToRaise:
   - keys: [/statefulset/spec/minreadyseconds]
     why: it only makes an update wait longer for each pod
   - keys: ["*/jetstream/maxfile*", "*quotabackendbytes"]   # NATS, etcd
-    why: it only gives more room
+    why: it only adds headroom
 
 safeToAdd:
   - keys: ["*/priorityclassname"]
@@ -275,7 +275,7 @@ unrelated:
            /rabbitmqcluster/spec/service, /rabbitmqcluster/spec/override/service, "/values/*/service/annotations", "/values/*/service/type"]
     why: it changes only how clients reach the cluster
   - keys: [/kafka/spec/entityoperator, /kafka/spec/cruisecontrol]
-    why: it belongs to another program
+    why: it belongs to another service
   - keys: ["*/imagepullpolicy", "*/imagepullsecrets", "*/image/pullpolicy", "*/image/pullsecrets", "/compose/services/#/pullpolicy"]
     why: it changes only how the image is fetched
   - keys: ["*securitycontext/allowprivilegeescalation", "*securitycontext/seccompprofile", "*securitycontext/capabilities",
@@ -315,7 +315,7 @@ otherAreas:
   - words: [ingress, context path, websocket, mqtt, stomp, pandaproxy, schema registry, kafka addr]
     why: it changes only how clients reach the cluster
   - words: [operate, tasklist, identity, keycloak, connectors, modeler, console, optimize, mcp, swagger, ui]
-    why: it belongs to another program
+    why: it belongs to another service
   - words: [metrics, monitoring, prometheus, tracing, otel, jmx]
     why: it changes only the monitoring
 

@@ -34,15 +34,6 @@ cost::Date today() {
   return cost::date_of(days.time_since_epoch().count());
 }
 
-// Turns the bill's "gp3, 3 brokers of pool data in us-east-1" into "3 brokers in us-east-1 (gp3, pool 'data')". Other items keep their name.
-std::string item_called(const cost::Item& item) {
-  const std::string pool = "pool ", owner = " of " + item.purpose;
-  const std::size_t comma = item.what.find(", "), at = item.what.find(owner);
-  if (!item.purpose.starts_with(pool) || at == std::string::npos || comma >= at) return item.what;
-  return item.what.substr(comma + 2, at - comma - 2) + item.what.substr(at + owner.size()) + " (" + item.what.substr(0, comma) + ", pool '" +
-         item.purpose.substr(pool.size()) + "')";
-}
-
 // The short answer: the total, each category with its largest item, and what the total does not include.
 analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, const cost::Date& as_of, const std::string& operand) {
   analysis::ShortAnswer answer;
@@ -73,8 +64,8 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
     std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
-    if (items > 1) line += ", of which " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency + " is";
-    line += " for " + item_called(*largest);
+    if (items > 1) line += ". The largest item costs " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency;
+    line += " (" + largest->what + ')';
     parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });

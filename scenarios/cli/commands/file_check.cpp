@@ -41,6 +41,7 @@
 namespace nines::scenarios {
 namespace {
 
+// Scripts read the column `kind`, so the released words for each kind of file must stay as they are.
 CheckedFile file_of_kind(std::string kind, std::string_view command, const std::string& operand, std::string_view rest = {}) {
   return {.kind = std::move(kind), .command = fmt::format("nines {} {}{}", command, quoted(operand), rest)};
 }
@@ -130,7 +131,7 @@ CheckedFile checked_hdf5(const std::string& operand) {
   if (stored->kind == Kind::incident) return file_of_kind("the result of an incident", "report", operand);
   if (stored->kind == Kind::run)
     return with_outcome(file_of_kind("the result of a run", "report", operand), analysis::read_run(operand), {}, Exit::input_or_output);
-  return with_outcome(file_of_kind("the result of a sweep or of nines advise", "report", operand), analysis::stream_sweep(operand), {}, Exit::input_or_output);
+  return with_outcome(file_of_kind("the result of a sweep or an advice", "report", operand), analysis::stream_sweep(operand), {}, Exit::input_or_output);
 }
 
 // The operand is the folder of a journal, or one of its files.
@@ -152,13 +153,12 @@ std::optional<CheckedFile> checked_answer(const std::string& operand, const std:
   if (!text.starts_with('{') || text.find("\"tool\"") == std::string::npos) return std::nullopt;
   const auto json = nlohmann::json::parse(text, nullptr, false);
   if (json.is_discarded() && text.find(R"("tool": "nines")") != std::string::npos)
-    return CheckedFile{.kind = "a result in JSON",
+    return CheckedFile{.kind = "an answer in JSON",
                        .refusal = Refusal{Exit::input_or_output, rendered_for_validate({{Place{operand, 0, 0}, "the result is truncated or damaged"}}, {})}};
   if (!json.is_object() || !json.contains("tool") || json["tool"] != "nines") return std::nullopt;
-  if (json.contains("availability") && json.contains("price")) return file_of_kind("the result of a comparison", "report", operand);
-  if (!json.contains("fingerprint") || !json.contains("metrics"))
-    return CheckedFile{.kind = "a result for other tools, which no nines command reads"};
-  const CheckedFile file = file_of_kind("the JSON result of a run", "report", operand);
+  if (json.contains("availability") && json.contains("price")) return file_of_kind("the answer of a comparison", "report", operand);
+  if (!json.contains("fingerprint") || !json.contains("metrics")) return CheckedFile{.kind = "an answer for other programs; no command reads it"};
+  const CheckedFile file = file_of_kind("the answer of a run", "report", operand);
   return can_be_read_again(operand) ? with_outcome(file, read_result(operand, embedded_catalogs()), {}, Exit::input_or_output) : file;
 }
 
@@ -240,7 +240,8 @@ CheckedFile checked_text(const std::string& operand, const SourceFile& source, c
   if (kind == FileKind::sweep && can_be_read_again(operand)) return checked_sweep(operand, settings);
   const CheckedFile file = kind == FileKind::incident ? file_of_kind("an incident", "incident", operand) : file_of_kind("a scenario", "run", operand);
   CheckedFile checked = checked_scenario(file, operand, source.text, settings);
-  if (checked.refusal && form != Form::nines) return {.kind = "an unknown kind of file, read as a scenario", .refusal = checked.refusal};
+  if (checked.refusal && form != Form::nines)
+    return {.kind = "no kind of file that nines knows; it was read as a scenario", .refusal = checked.refusal};
   return checked;
 }
 

@@ -4,7 +4,7 @@ apiVersion: nines/v1
 kind: Sweep
 metadata:
   name: sweep-backup-interval
-  question: "What do more frequent backups and a smaller state buy a single machine that falls back on them?"
+  question: "How much do more frequent backups and a smaller state help a single machine?"
 scenario: camunda-single-node-backups
 axes:
   operations.backup.every: [10min, 30min, 1h, 6h, 24h]   # 24 are kept, so the most frequent ones cannot undo a mistake.

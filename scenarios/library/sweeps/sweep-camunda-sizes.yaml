@@ -4,7 +4,7 @@ apiVersion: nines/v1
 kind: Sweep
 metadata:
   name: sweep-camunda-sizes
-  question: "What do more brokers, more replicas and more zones each buy, and what do they cost?"
+  question: "How much do more brokers, more replicas and more zones each help, and what do they cost?"
 scenario: camunda-three-zones
 axes:
   brokers: {zip: {cluster.brokers: [1, 3, 5, 7], topology.nodePools.brokers.nodes: [1, 3, 5, 7]}, labels: [1, 3, 5, 7]}

@@ -4,7 +4,7 @@ apiVersion: nines/v1
 kind: Sweep
 metadata:
   name: sweep-upgrade-state
-  question: "From which state on does a rolling upgrade cost quorums, and what must it wait for?"
+  question: "At what state size does a rolling upgrade cause quorum losses, and what must it wait for?"
 scenario: camunda-large-state-upgrade
 axes:
   cluster.state: [1GiB, 3GiB, 6GiB, 10GiB]

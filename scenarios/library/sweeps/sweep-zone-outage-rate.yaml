@@ -4,7 +4,7 @@ apiVersion: nines/v1
 kind: Sweep
 metadata:
   name: sweep-zone-outage-rate
-  question: "How does the answer move with how often a zone fails, and for how long?"
+  question: "How does the result depend on the frequency and duration of zone outages?"
 scenario: camunda-three-zones
 axes:
   faults.zone-outage.rate: {from: 0.02/year, to: 2/year, values: 5, spacing: geometric}

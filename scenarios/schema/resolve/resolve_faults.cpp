@@ -185,7 +185,7 @@ std::string mode_text(const failure::Mode& mode) {
   if (mode.escalation)
     out += std::string(", of its whole ") + Enum<failure::Scope>::word(mode.escalation->to) + " with probability " + number_text(mode.escalation->probability);
   for (const std::string& pool : mode.pools) out += (&pool == &mode.pools.front() ? ", on nodes of " : " and ") + pool;
-  if (mode.repair.people) out += ", repaired by people";
+  if (mode.repair.people) out += ", repaired by operators";
   if (!mode.repair.crew.empty()) out += ", " + std::to_string(mode.repair.crews) + " at a time by " + mode.repair.crew;
   if (const auto& parts = mode.repair.parts)
     out += ", " + std::to_string(parts->spares) + (parts->spares == 1 ? " spare" : " spares") + " on the shelf and another in " + parts->delivery.text();

@@ -45,7 +45,7 @@ class Prices(unittest.TestCase):
     def test_kafka_fetches_from_followers_and_names_a_costly_assumption(self):
         answer = self.nines("advise --profile kafka-4 --region us-east-1 --load 20MB/s --retention 3days")
         self.assertTrue(self.design()["cluster"]["inSync"]["followerFetching"])
-        self.assertRegex(answer, r"The assumed daily backup causes \d\d % of the bill")
+        self.assertRegex(answer, r"The assumed daily backup accounts for \d\d % of the bill")
         self.assertNotIn("The assumed retention", answer)
 
     def test_the_price_of_another_platform_is_explained(self):

@@ -156,7 +156,7 @@ class Clients(unittest.TestCase):
         for nodes in (2, 3):
             pool = f"topology.nodePools.programs={{zones: us-east-1/*, nodes: {nodes}, type: m6i.xlarge}}"
             for option in ("", "--full", "--format markdown"):
-                self.assertEqual("assumed to run on different nodes" in self.text(f"run c.yaml --method exact {option}", pool), nodes == 2, option)
+                self.assertEqual("on different nodes" in self.text(f"run c.yaml --method exact {option}", pool), nodes == 2, option)
 
     def test_a_separate_gateway_moves_in_every_release(self):
         for release in ("8.7", "8.9", "8.10"):

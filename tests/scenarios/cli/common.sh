@@ -27,7 +27,8 @@ nobody=
 [ "$(id -u)" != 0 ] || nobody="setpriv --reuid 65534 --regid 65534 --clear-groups"
 can_be_nobody() { chmod 755 "$scratch" && $nobody "$NINES" version >/dev/null 2>&1; }
 
-says() { grep -qF -- "$2" "$1" || fail "'$2' does not stand in $1"; }
+# The words may also be wrapped over several lines.
+says() { grep -qF -- "$2" "$1" || tr -s ' \n' '  ' <"$1" | grep -qF -- "$2" || fail "'$2' does not stand in $1"; }
 # A command that takes more than two seconds shows its progress in `err`, unless it is quiet.
 silent() {
   case "$1${last_call:-}" in

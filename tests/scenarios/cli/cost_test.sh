@@ -22,7 +22,7 @@ costs:
 YAML
 expect 0 "the golden bill" "$NINES" cost golden.yaml --as-of 2024-08-01
 says out "golden: 1,213 USD a month"
-says out "Machines      841 USD for 6 nodes in us-east-1 (m6i.xlarge, pool 'nodes')"
+says out "Machines      841 USD (m6i.xlarge, 6 nodes of pool nodes in us-east-1)"
 says out "staff and licences"
 silent err
 expect 0 "the golden bill for programs" "$NINES" cost golden.yaml --format csv -q
@@ -74,7 +74,7 @@ says out " 45.00 "
 says out " 15.00 "
 expect 0 "in euros" "$NINES" cost golden.yaml -q --full --set costs.currency=EUR --set "costs.exchange={USD: {rate: 0.92, date: 2026-07-01, source: a bank}}"
 says out " 1,116.10 "
-says out "1 USD = 0.92 EUR on 2026-07-01, by a bank"
+says out "1 USD = 0.92 EUR on 2026-07-01, according to a bank"
 expect 0 "in euros, at the catalogue's rate" "$NINES" cost golden.yaml -q --full --currency eur
 says out "golden: 1,098 EUR a month"   # 1,213.16 / 1.1052
 says out "1 USD = 0.904814 EUR on 2026-11-13, by European Central Bank"

@@ -157,7 +157,7 @@ says err "--fail-on needs metrics"
 expect 2 "a tolerance without a gate" "$NINES" compare --full base.yaml worse.yaml --tolerance cost.month=5%
 expect 2 "a tolerance of nothing" "$NINES" compare --full base.yaml worse.yaml --gate --tolerance cost.month=much
 expect 2 "a tolerance of what is not judged" "$NINES" compare --full base.yaml worse.yaml --gate --fail-on uptime.all --tolerance cost.month=5%
-says err "judged: uptime.all"
+says err "The judged metrics are uptime.all"
 expect 7 "a tolerance in another currency" "$NINES" compare --full base.yaml dearer.yaml --gate -q --tolerance "cost.month=50 EUR"
 says out "its tolerance is in EUR, but the bill is in USD"
 expect 0 "data that neither can lose" "$NINES" compare --full base.yaml base.yaml --gate -q --fail-on data_loss.per_year

@@ -63,7 +63,7 @@ expect 3 "an empty file" "$NINES" import helm -f empty.yaml
 says err "empty.yaml: error: the file is empty"
 printf 'a: \000' >binary.yaml
 expect 3 "a binary file" "$NINES" import helm -f binary.yaml
-says err "binary.yaml:1:4: error: a NUL byte"
+says err "binary.yaml:1:4: error: found a NUL byte"
 head -c 20000000 /dev/zero | tr '\0' x >huge.yaml
 expect 3 "a huge file" "$NINES" import helm -f huge.yaml
 says err "may have at most 16777216"

@@ -109,7 +109,7 @@ class Kafka(unittest.TestCase):
         self.assertAlmostEqual(metric(answer("kafka-three-zones", "request.timeout.ms=60000"), "loss.node.seconds"), 60)  # As in librdkafka.
         for load, blocks in [("3MiB/s", False), ("4MiB/s", True)]:  # 32 MiB last for a stall of 8.56 s at 3.74 MiB/s.
             told = nines("run", "kafka-three-zones", "--full", *FEW_YEARS, *sets("load=" + load)).stdout
-            self.assertEqual("above 3.92 MB/s fills its buffer" in " ".join(told.split()), blocks)
+            self.assertEqual("over 3.92 MB/s fills its buffer" in " ".join(told.split()), blocks)
 
     def test_the_exact_method_refuses(self):
         self.assertIn("simulate instead", nines("run", "kafka-three-zones", "--method", "exact", code=3).stderr)

@@ -55,8 +55,8 @@ class LargeInputs(unittest.TestCase):
         self.check("alias-texts.yaml", f"---\napiVersion: v1\nkind: HelmChart\nspec:\n  valuesContent: |\n{inner}" * 20, why)
 
     def test_the_sum_of_files(self):
-        for name, text, why in (("bytes.yaml", VALUES + "t: " + "x" * 15_000_000, "more than 32 MiB together"),
-                                ("values.yaml", VALUES + "l:\n" + "- 1\n" * 400_000, "more than 2,000,000 values together"),
+        for name, text, why in (("bytes.yaml", VALUES + "t: " + "x" * 15_000_000, "together, the files up to this one exceed 32 MiB"),
+                                ("values.yaml", VALUES + "l:\n" + "- 1\n" * 400_000, "the files up to this one exceed 2,000,000 values"),
                                 ("copies.yaml", ALIASES + "- *t\n" * 30, "more than 64 MiB")):
             (self.folder / name).write_text(text)
             self.check(f"from-{name}", f"apiVersion: nines/v1\nkind: Scenario\nfrom: {[name] * 20}\n", why, ("run",))

@@ -67,7 +67,7 @@ class LongOutage(unittest.TestCase):
         self.assertIn("stop reconnecting after 2.1 min (MaxReconnects is 60, and -1 prevents that)", said)
         self.assertIn(remedy, self.call("incident nats-three-zones --fault operator-slip --for 5min"))
         self.assertIn(remedy, self.call("explain nats-three-zones --jobs 1"))
-        self.assertIn(remedy, self.call("advise --profile nats-2.14 --region us-east-1 --load 100/s --jobs 1"))
+        self.assertIn("Set" + remedy.removeprefix("set"), self.call("advise --profile nats-2.14 --region us-east-1 --load 100/s --jobs 1"))
         self.assertIn("maxReconnects: -1", (self.folder / "advice.yaml").read_text())
 
     def test_the_keys_have_no_effect_on_a_library_that_never_gives_up(self):

@@ -117,7 +117,7 @@ class Unpinned(unittest.TestCase):
 
     def test_explain_proposes_to_pin(self):
         text = said("explain", *SIX, *SCHEDULER)
-        self.assertRegex(text, "median layout .* change pin each broker to a zone.* Setting cluster.spread: zone")
+        self.assertRegex(text, "the median of the scheduler's possible layouts .* change pin each broker to a zone.* Setting cluster.spread: zone")
         self.assertNotIn("survives the loss of any one zone", text)
 
     def test_a_spread_constraint_is_imported_as_chance_and_every_command_says_so(self):

@@ -27,9 +27,9 @@ incident.yaml,valid,an incident,nines incident incident.yaml
 needs.yaml,valid,a file of requirements,nines advise needs.yaml
 prices.yaml,valid,a catalogue of kind Prices,nines run SCENARIO --set catalogs.prices=prices.yaml
 run.h5,valid,the result of a run,nines report run.h5
-run.json,valid,the JSON result of a run,nines report run.json
-sweep.h5,valid,the result of a sweep or of nines advise,nines report sweep.h5
-sweep.h5.journal,"valid, 2 finished work items",the journal of a sweep,nines merge sweep.h5.journal
+run.json,valid,the answer of a run,nines report run.json
+sweep.h5,valid,the result of a sweep or an advice,nines report sweep.h5
+sweep.h5.journal,"valid, 2 finished units",the journal of a sweep,nines merge sweep.h5.journal
 team/deploy/values.yaml,valid,a file of Helm values,nines run team/deploy/values.yaml
 compose.yaml,valid,a Compose file,nines run compose.yaml
 log.csv,"valid, 1 record",a table of incidents,nines fit log.csv --elements N --window TIME

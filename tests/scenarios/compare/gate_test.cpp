@@ -179,7 +179,7 @@ TEST(Gating, HoldsEachMetricTheRightWayRound) {
   head.metrics[2] = about("failover.p99", 7, 6.9, 7.1, "s");
   const Gated gated = gate(side("base"), head, {});
   EXPECT_EQ(of(gated, "throughput.long_run").verdict, Verdict::failed);
-  EXPECT_NE(of(gated, "throughput.long_run").because.find("30 per second worse (95 %: 26 to 34 per second worse; unpaired)"), std::string::npos)
+  EXPECT_NE(of(gated, "throughput.long_run").because.find("30/s worse (95 %: 26/s to 34/s worse; unpaired)"), std::string::npos)
       << of(gated, "throughput.long_run").because;
   EXPECT_EQ(of(gated, "cost.month").because, "better: 652.39 USD a month in BASE, 600.00 USD a month in HEAD: 52.39 USD a month better (exact)");
   EXPECT_EQ(of(gated, "failover.p99").verdict, Verdict::failed);

@@ -302,7 +302,7 @@ TEST(Scenario, AFaultMayWaitForPeopleAndForHands) {
   EXPECT_EQ(mode(shelf, "disk-loss")->repair,
             (failure::Repair{.people = true, .shift = {}, .crew = "", .crews = 0, .parts = failure::Parts{2, Law::fixed(240h)}}));
   EXPECT_EQ(mode(shelf, "node-hardware")->repair.parts, (failure::Parts{0, Law::fixed(72h)}));
-  EXPECT_NE(mode_text(*mode(shelf, "disk-loss")).find("repaired by people, 2 spares on the shelf and another in"), std::string::npos);
+  EXPECT_NE(mode_text(*mode(shelf, "disk-loss")).find("repaired by operators, 2 spares on the shelf and another in"), std::string::npos);
   EXPECT_TRUE(read(three_zones("operations: {coverage: 8x5}\n")).warnings.empty()) << "people repair an operator's error";
   const Scenario nobody =
       read(three_zones("operations: {coverage: 8x5}\nfaults: {operator-error: off, exporter-stuck: off, common-software: {repair: itself}}\n"));

@@ -78,8 +78,9 @@ class Served(unittest.TestCase):
     def prints_its_tiles(self, design):
         printed = " ".join(self.nines(design["command"], design).split())
         self.assertEqual(len(design["tiles"]), 9)
-        for tile in design["tiles"]:  # A label that continues a line is in lower case.
-            self.assertIn(f"{tile['label']} {tile['figure']}".lower(), printed.lower())
+        for tile in design["tiles"]:  # A label that continues a line is in lower case, and this one follows its figure.
+            words = "{figure} {label}" if tile["label"].startswith("Without") else "{label} {figure}"
+            self.assertIn(words.format(**tile).lower(), printed.lower())
         for failure, once_in, requests, data in design["brief"]["losses"]["rows"]:  # The cause, in brackets, may continue on the next line.
             self.assertRegex(printed, re.escape(f"{failure} {once_in} {requests.partition(' (')[0]}") + rf"( \([\w -]+\)?)? {re.escape(data)}")
 
