@@ -77,7 +77,7 @@ says out " 1,116.10 "
 says out "1 USD = 0.92 EUR on 2026-07-01, according to a bank"
 expect 0 "in euros, at the catalogue's rate" "$NINES" cost golden.yaml -q --full --currency eur
 says out "golden: 1,098 EUR a month"   # 1,213.16 / 1.1052
-says out "1 USD = 0.904814 EUR on 2026-11-13, by European Central Bank"
+says out "1 USD = 0.904814 EUR on 2026-11-13, according to European Central Bank"
 expect 3 "in a currency without a rate" "$NINES" cost golden.yaml -q --currency XAU
 says err "no exchange rate between USD and XAU is known; give one: costs.exchange.XAU"
 expect 2 "no currency" "$NINES" cost golden.yaml -q --currency euros

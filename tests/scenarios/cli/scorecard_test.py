@@ -194,7 +194,7 @@ class Choices(Commands):
         self.assertRegex(said, r"Outage .*because clients stay connected to an unresponsive server(.|\n)*Other causes +keep-alive at [04]:")
         self.assertEqual((self.folder / "twice.html").read_text().count("Clients stay connected to an unresponsive server until"), 2)
         for fault, words in {"stop, on: gateway": "job workers", "cut, on: [broker-0, broker-2]": "partition leaders forward messages and deployments",
-                             "stop, on: secondaryStorage/0": "every index"}.items():
+                             "stop, on: secondaryStorage/0": "the model assumes that every index"}.items():
             said = self.nines("incident camunda-separate-programs --load 5/s", "--set",
                               f"incidents={{it: {{length: 2min, script: [{{at: 20s, fault: {fault}, for: 40s}}]}}}}")
             self.assertRegex(said, "Not modelled +" + words)

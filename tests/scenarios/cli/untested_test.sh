@@ -15,7 +15,7 @@ says out '"beyond_measured": false'
 
 expect 0 "explain" "$NINES" explain camunda-three-zones $calm --section capacity
 says out "untested above 274 instances/s"
-says out "Untested above 274/s"
+says out "Untested above 274 per second"
 expect 0 "report" "$NINES" report camunda-three-zones $calm -o page.html
 says page.html '"beyond_measured":true'
 

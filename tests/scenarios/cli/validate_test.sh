@@ -58,7 +58,7 @@ head -c 200 run.json >cut.json
 for file in cut.h5 cut.json; do expect 8 "$file" "$NINES" validate $file; done
 echo 'colour: blue' >other.yaml
 expect 3 "an unknown file" "$NINES" validate other.yaml
-says out "an unknown kind of file"
+says out "no kind of file that nines knows"
 expect 0 "markup in a source" "$NINES" validate small.yaml --explain --format markdown --set 'faults.node-loss.source="<script>x</script> [a](b) |"'
 says out '\<script\>x\</script\> \[a\](b) \|'
 finish

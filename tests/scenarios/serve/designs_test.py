@@ -223,7 +223,7 @@ class Served(unittest.TestCase):
         self.assertEqual([row["shortlist"] for row in backups["designs"]["rows"]], [True, True, True])
         self.assertEqual(backups["differences"]["alarms"], [])
         self.assertRegex(backups["differences"]["sentences"][0], r"all data instead of up to 6\d.min")
-        self.assertRegex(one_zone["differences"]["alarms"][0], "if a zone fails, all requests fail")
+        self.assertRegex(one_zone["differences"]["alarms"][0], "If a zone fails, all requests fail")
 
     def test_pasted_helm_values_are_imported_without_their_secrets(self):
         design = self.server.ask("design", text=VALUES)
