@@ -203,8 +203,8 @@ std::string brief_throughput_words(const ClusterFigures& figures) {
   const auto number_for = [&](double per_s) { return rate_number(cluster.command_bytes > 0 ? per_s * cluster.command_bytes / 1e6 : per_s); };
   std::string words = load(*healthy) + " when healthy";
   if (cluster.demand_per_s > 0)
-    words += " (" + number_for(cluster.demand_per_s) + (cluster.is_load_assumed ? " assumed to be needed" : " needed") +
-             (cluster.peak_per_s > 0 ? ", " + number_for(cluster.peak_per_s) + " at peaks)" : ")");
+    words += (cluster.is_load_assumed ? " (the assumed load is " : " (") + number_for(cluster.demand_per_s) +
+             (cluster.is_load_assumed ? "" : " needed") + (cluster.peak_per_s > 0 ? ", " + number_for(cluster.peak_per_s) + " at peaks)" : ")");
   const std::optional<ThroughputLeft> left = throughput_left(figures);
   if (!left) return words;
   if (!left->stopped.empty()) return words + "; after a " + left->place + " fails, " + left->stopped.substr(0, left->stopped.find(';'));

@@ -155,7 +155,7 @@ std::string Reasons::rank(const Candidate& from, const Candidate& to) {
   const bool is_better = to.down_minutes < from.down_minutes;
   const auto ranking = ranking_of(*(is_better ? to : from).evaluation, *(is_better ? from : to).evaluation, adviser_.choices_.cluster);
   if (!ranking) return {};
-  const std::string advised = "the recommended design";
+  const std::string advised = "the advised design";
   const std::string other = from.design.disk_gib != to.design.disk_gib && from == to ? "the same design with larger disks"
                             : from == to                                             ? "the same design on the other platform"
                                                                                      : words_of(to.design, adviser_.needs_) + ", " +

@@ -153,12 +153,10 @@ class Changes {
     const auto rates = quorum_losses_apart(from_, to_);
     if (!rates || rates->first <= 0 || rates->second <= 0) return;
     const auto [was, is] = *rates;
-    std::string before = interval_said(was);
-    const std::string now = interval_said(is), unit = now.substr(now.rfind(' '));
+    const std::string before = interval_said(was), now = interval_said(is);
     if (before == now) return;
-    if (before.ends_with(unit) && is > 1e-6) before.resize(before.size() - unit.size());
     all_.push_back({is < was, log_ratio(was, is) / 2,
-                    fmt::format("loses its quorum {} often (once in {} instead of {})",
+                    fmt::format("loses its quorum {} often (once in {} instead of once in {})",
                                 is < was ? "less" : "more", now, before)});
   }
 

@@ -126,7 +126,7 @@ Note note_on_database(const LossOutcome& loss) {
   return {"the database is down for " + time_said(loss.database_s) + ", " + loss.database_how, loss.database_s};
 }
 
-// "After losing a node, disk or zone, 21 % of job workers stall for 2.4 min." A brief table has only the worst of these.
+// "After the loss of a node, disk or zone, 21 % of job workers stall for 2.4 min." A brief table has only the worst of these.
 std::vector<std::string> notes_of(const Scorecard& card, ScoreDetail detail, Note (*note_on)(const LossOutcome&)) {
   std::vector<Note> all;
   for (const Score& score : card) {
@@ -142,7 +142,7 @@ std::vector<std::string> notes_of(const Scorecard& card, ScoreDetail detail, Not
   for (const Note& note : all) {
     std::string places;
     for (const std::string& place : note.places) places += (places.empty() ? "" : place == note.places.back() ? " or " : ", ") + place;
-    notes.push_back((places.starts_with("data") ? "After losing " : "After losing a ") + places + ", " + note.words + '.');
+    notes.push_back((places.starts_with("data") ? "After the loss of " : "After the loss of a ") + places + ", " + note.words + '.');
   }
   return notes;
 }

@@ -122,7 +122,7 @@ std::string spread_advice(const BrokerRules& rules, const ChartRelease& release,
   const std::string key = rules.subject + ".topologySpreadConstraints";
   if (rules.scheduling.has_constraints) {
     const std::string since = release.version.empty() ? first_chart_with(release.name, key) : "";
-    return key + ", topologyKey topology.kubernetes.io/zone" + (since.empty() ? "" : "; since chart " + since);
+    return key + ", topologyKey topology.kubernetes.io/zone" + (since.empty() ? "" : ", available since chart " + since);
   }
   const int zones = settings.zones.value_or(rules.scheduling.zones.empty() ? 3 : static_cast<int>(rules.scheduling.zones.size()));
   return fmt::format("{}.affinity.podAntiAffinity, {} for topology.kubernetes.io/zone", rules.subject,

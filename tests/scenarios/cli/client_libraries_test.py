@@ -92,7 +92,7 @@ class ClientLibraries(unittest.TestCase):
         self.write("camunda-8.9")
         said = self.text("run c.yaml --method exact")
         self.assertIn("Clients the model assumes that clients use the Java client (REST) and connect through a Service", said)
-        self.assertRegex(said, r"After losing a node, \d+ % of job workers stall for 2\.\d min")
+        self.assertRegex(said, r"After the loss of a node, \d+ % of job workers stall for 2\.\d min")
         self.write("nats-2.14", "library: nats-go")
         self.assertIn("Clients your clients use nats.go. The model assumes that they stop reconnecting after 2.1 min, and PingInterval is 2 min", self.text("run c.yaml --method exact"))
 
