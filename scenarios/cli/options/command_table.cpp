@@ -14,7 +14,7 @@ namespace {
 
 constexpr CommandText command_rows[] = {
     {Command::run, "run", "run FILE|NAME... [options]", "estimate the availability, throughput and cost of a scenario",
-     "Give several scenarios or a folder to evaluate them as a batch. Give an .h5 result to repeat the run that wrote it.",
+     "Give several scenarios or a folder to evaluate them as a batch. To repeat an earlier run, give its .h5 result file.",
      "nines run camunda-three-zones --load 200/s --set replicas=5 -o answer.h5; nines run clusters/ etcd-five-nodes -o junit.xml -o all.h5", run_scenario},
     {Command::incident, "incident", "incident FILE|NAME [FILE|NAME] [options]", "simulate one failure under load, second by second",
      "It shows what clients experience when a broker, a zone or a region fails, and how the cluster recovers. Give two scenarios to "
@@ -31,24 +31,24 @@ constexpr CommandText command_rows[] = {
     {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario", "It names the source of every price.",
      "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
     {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]", "compare designs, or check a change in CI",
-     "It compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, it fails if the second scenario is "
-     "worse than the first.",
+     "It compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, the command fails if the second scenario "
+     "is worse than the first.",
      "nines compare clusters/ --base origin/main --policy safety --enforce; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
     {Command::sweep, "sweep", "sweep FILE|NAME [options]", "evaluate many variants of a scenario",
-     "It tries the values that you give with --vary or under 'sweep:' in the scenario, and shows which designs are worth their cost.",
+     "List the values to try with --vary, or under 'sweep:' in the scenario. The result shows which designs are worth their cost.",
      "nines sweep etcd-three-zones --vary members=3,5; nines sweep etcd-three-zones --vary regions=1,3; nines sweep etcd-three-zones --rtt 80ms "
      "--vary election-timeout=500ms,1s,2s; nines sweep camunda-three-zones --vary zones=1,2,3 --vary replicas=1,3; nines sweep sweep-camunda-sizes "
      "--method adaptive -o sizes.h5",
      sweep},
     {Command::advise, "advise", "advise [FILE|NAME] [options]", "recommend the cheapest design that meets your requirements",
-     "It also explains the choice. Give the requirements as options or in FILE. To improve an existing design, give its scenario.",
+     "It also explains the choice. Give the requirements as options or in FILE. To improve an existing design, give its scenario file.",
      "nines advise --region frankfurt --load 20,000/day --tasks 10 --budget 2500EUR", advise},
     {Command::report, "report", "report FILE|NAME... [options]", "write an HTML report that you can share",
      "FILE is a scenario or a saved result. Readers need only a browser.", "nines report camunda-three-zones -o answer.html", report},
     {Command::serve, "serve", "serve [FILE|NAME] [options]", "edit a design in the browser and see the results change",
      "It starts a web server and prints the address of the page.", "nines serve; nines serve mine.yaml --port 8080", serve_page},
     {Command::merge, "merge", "merge FILE... [options]", "combine the shards of a sweep or a batch",
-     "FILE is the name of the result file, or the folder of a journal.",
+     "FILE is the result file that you gave to each shard with -o. It can also be a journal folder, in which the shards record their progress.",
      "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge},
     {Command::submit, "submit", "submit FILE|NAME... -o RESULT [options]", "prepare a sweep or a batch for Slurm or Kubernetes",
      "It prints a Slurm script or a Kubernetes manifest that runs the work in shards.",
@@ -56,14 +56,14 @@ constexpr CommandText command_rows[] = {
     {Command::fuzz, "fuzz", "fuzz [options]", "search for bugs in the simulator's Raft implementation",
      "It runs random clusters with random failures, and checks every event.", "nines fuzz --seconds 600 --jobs 8", fuzz},
     {Command::validate, "validate", "validate FILE|FOLDER|NAME... [options]", "check a scenario or another input file for errors",
-     "It also says what kind of file it found. With --explain, it prints every value of a scenario with its source.",
+     "It also says what kind of file it found. With --explain, it prints every value in a scenario, and where that value comes from.",
      "nines validate my-cluster.yaml --explain", validate},
     {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices|clients] [options]", "list the built-in scenarios",
-     "By default, it shows a few scenarios to start from. Name a kind, such as scenarios or profiles, to see all of its entries.",
+     "By default, it shows a few scenarios to start from. To see a complete list, name a category, such as 'scenarios' or 'profiles'.",
      "nines list profiles", list},
     {Command::init, "init", "init [FILE] [options]", "create a scenario file",
-     "With a region and a load, it sizes the cluster for you. Otherwise it writes an example. To copy a built-in scenario or catalogue, run "
-     "'nines init NAME -o FILE'.",
+     "If you give a region and a load, it sizes the cluster for you. Otherwise it writes an example scenario. To copy a built-in scenario or "
+     "catalogue, run 'nines init NAME -o FILE'.",
      "nines init mine.yaml --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000", init},
     {Command::fit, "fit", "fit FILE [options]", "estimate failure rates and durations from an incident log",
      "The log can be CSV, JSON or the result of a Prometheus query. The output is YAML that you can append to a scenario.",
@@ -78,11 +78,11 @@ constexpr CommandText command_rows[] = {
      "nines schema -o nines.schema.json; nines schema --format markdown -o format.md", schema},
     {Command::completion, "completion", "completion bash|zsh|fish", "print a shell completion script",
      "The script completes commands, options and built-in names.", "source <(nines completion bash)", completion},
-    {Command::manual, "manual", "manual [COMMAND]", "print a man page", "Name a command to get its page. Otherwise you get the page of nines itself.",
-     "nines manual run | man -l -", manual},
+    {Command::manual, "manual", "manual [COMMAND]", "print a man page",
+     "Name a command to print its man page. Without a command, it prints the main page for nines.", "nines manual run | man -l -", manual},
     {Command::version, "version", "version [options]", "print the version", "", "nines version", version},
-    {Command::help, "help", "help [COMMAND|terms] [options]", "explain a command or a term", "'nines help terms' explains all terms that nines uses.",
-     "nines help run", help}};
+    {Command::help, "help", "help [COMMAND|terms] [options]", "explain a command or a term",
+     "Run 'nines help terms' to see a glossary of the terms that nines uses.", "nines help run", help}};
 
 }  // namespace
 

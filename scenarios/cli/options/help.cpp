@@ -114,10 +114,10 @@ std::string first_steps() {
          "You can also use a built-in scenario from 'nines list' instead of a file:\n"
          "\n"
          "  nines sweep etcd-three-zones --vary members=3,5            Do I need three members or five?\n"
-         "  nines sweep etcd-three-zones --vary regions=1,3            What does it cost to survive a lost region?\n"
+         "  nines sweep etcd-three-zones --vary regions=1,3            What does it cost to survive a region loss?\n"
          "  nines incident camunda-three-zones --fault zone-outage     What happens when a zone fails?\n"
          "  nines sweep etcd-three-zones --rtt 80ms --vary election-timeout=500ms,1s,2s\n"
-         "                                                             Which timeout suits 80 ms between sites?\n";
+         "                                                             Which timeout suits an 80 ms round trip?\n";
 }
 
 std::string help_text(std::size_t columns) {
