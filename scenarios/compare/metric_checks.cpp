@@ -187,6 +187,7 @@ void label_family(const std::vector<MetricName>& listed, std::size_t size, Check
   }
   row.label = family + (check.finding == Check::Finding::worse ? fmt::format(" ({} of {})", listed.size(), size) : fmt::format(" ({})", listed.size()));
   std::vector<std::string> subjects;
+  subjects.reserve(listed.size());
   for (const MetricName& name : listed) subjects.push_back(member_called(name).value().subject);
   row.note = "The row '" + row.label + "' refers to " + analysis::listed(subjects) + '.';
   if (subjects.size() > 1) row.note += " It shows the figures for " + subjects.front() + '.';

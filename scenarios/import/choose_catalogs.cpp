@@ -1,3 +1,5 @@
+#include <fmt/format.h>
+
 #include "scenarios/import/kubernetes/cloud.hpp"
 #include "scenarios/import/kubernetes/volumes.hpp"
 #include "scenarios/import/helm/helm.hpp"
@@ -9,7 +11,7 @@ void choose_catalogs(const Catalogs& catalogs, Deployment& deployment, const std
   deployment.prices = {"none", assumed("no catalogue has prices for ") + (machine.empty() ? "unnamed machines" : machine) + " in " + region};
   for (const auto& book : catalogs.prices)
     if (!machine.empty() && cost::find_machine(*book, machine, region, cost::Purchase::on_demand) != nullptr) {
-      deployment.prices = {book->name, assumed("this catalogue has prices for ") + machine + " in " + region};
+      deployment.prices = {book->name, assumed(fmt::format("this catalogue has prices for {} in {}", machine, region))};
       break;
     }
   if (deployment.disk_bytes.how.empty())

@@ -121,7 +121,7 @@ std::string topics_words(const std::vector<std::size_t>& partitions, const std::
 std::string partitions_words(const std::vector<std::size_t>& partitions, const Played& played, const analysis::ProductWords& words) {
   const std::size_t all = played.deployment.partitions.size();
   if (partitions.size() == all) return all == 1 ? "the " + words.partition : "all " + words.partitions(all);
-  const std::string share = analysis::grouped(partitions.size()) + " of " + words.partitions(all);
+  std::string share = analysis::grouped(partitions.size()) + " of " + words.partitions(all);
   if (!played.topics.empty()) return share + topics_words(partitions, played.topics);
   if (partitions.size() > most_numbers) return share;
   std::vector<std::string> numbers;

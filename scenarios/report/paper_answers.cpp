@@ -61,7 +61,7 @@ std::string places_said(const Scenario& scenario) {
   std::vector<std::string> all;
   for (const Region& region : scenario.topology.regions)
     if (std::string words = region_said(scenario, region.name); words != region.name) all.push_back(std::move(words));
-  return all.empty() ? "" : analysis::listed(all);
+  return all.empty() ? "" : "it runs in " + analysis::listed(all);
 }
 
 std::string certainty_said(const analysis::ClusterFigures& figures) {

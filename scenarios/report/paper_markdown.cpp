@@ -67,7 +67,7 @@ std::string bill_markdown(const Paper::Bill& bill) {
   analysis::AnswerTable table{.headings = {{"Item"}, {bill.currency, "", analysis::AnswerTable::Align::right}}};
   for (const Paper::Line& item : bill.items) table.rows.push_back({item.label, item.words});
   table.rows.push_back({"Total", bill.total});
-  if (!bill.parts.empty()) table.notes.push_back("By part: " + bill.parts + '.');
+  if (!bill.parts.empty()) table.notes.push_back("Monthly cost by part: " + bill.parts + '.');
   if (!bill.left_out.empty()) table.notes.push_back("Not included: " + analysis::listed(bill.left_out) + '.');
   if (!bill.dates.empty()) table.notes.push_back("Catalogue prices " + bill.dates + '.');
   return markdown(table);

@@ -5,7 +5,7 @@ target_link_options(nines_pack_catalogs PRIVATE -O1 -sNODERAWFS)   # It runs in 
 
 file(GLOB_RECURSE engine_sources CONFIGURE_DEPENDS serve/*.cpp)
 list(FILTER engine_sources EXCLUDE REGEX "/(access|http|response|worker)\\.cpp$")
-foreach(name workbench commands/requirements options/business_options options/option_table options/option_value options/words)
+foreach(name workbench premises_form commands/requirements options/business_options options/option_table options/option_value options/words)
   list(APPEND engine_sources ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}.cpp)
 endforeach()
 add_executable(engine ${web}/engine.cpp)

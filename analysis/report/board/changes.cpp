@@ -311,7 +311,7 @@ bool gains_anything(const Design& from, const Design& to, std::span<const std::s
 }
 
 std::string effect_said(const Design& from, const Design& to, std::span<const std::string> varied) {
-  const std::string balance = balance_said(Changes(from, to, varied));
+  std::string balance = balance_said(Changes(from, to, varied));
   const auto was = price_of(from), is = price_of(to);
   if (!was || !is || *was == *is || currency_of(from) != currency_of(to)) return balance;
   return "costs " + cost_difference(from, to).words + ". It " + balance;

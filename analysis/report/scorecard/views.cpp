@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include <fmt/format.h>
+
 #include "analysis/report/layout.hpp"
 #include "analysis/report/scorecard/marks.hpp"
 #include "analysis/report/words.hpp"
@@ -30,9 +32,9 @@ AnswerLine line_at(const Scorecard& card, std::size_t r, ScoreDetail detail) {
     const std::string title = in_sentence(card[r].title);
     const std::string& figure = card[r].row->metric == named::latency_p99 ? card[r].words : card[r].text;
     if (card[r].is_known && card[r].row->metric == named::throughput_zone_lost)
-      line.words += "; " + figure + ' ' + title;
+      line.words += fmt::format("; {} {}", figure, title);
     else
-      line.words += "; " + title + (card[r].is_known ? " " : ": ") + figure;
+      line.words += fmt::format("; {}{}{}", title, card[r].is_known ? " " : ": ", figure);
     if (card[r].mark == AnswerLine::Mark::bad) line.mark = card[r].mark;
   }
   return line;

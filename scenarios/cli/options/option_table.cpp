@@ -235,7 +235,7 @@ std::vector<Option> options_into(Arguments& a) {
        "Also write the result to FILE. Use .h5, .csv or .jsonl to save all designs. Use .html (with charts), .json, .md or .txt to save the "
        "recommendation. You can repeat this option",
        of_advise, texts(a.answer_paths), Option::in_output},
-      {"space", "FILE", "Also write the candidate designs to a sweep file. You can then run that file on several machines with 'nines sweep'",
+      {"space", "FILE", "Also write the candidate designs to a sweep file. 'nines sweep' can then spread their evaluation over several computers",
        of_advise, text(a.space), Option::in_output},
       {"write", "FILE", "Write the recommended scenario to FILE (default: advice.yaml)", of_advise, text(a.write), Option::in_output},
       {"helm", "FILE",
@@ -438,7 +438,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"catalog", "NAME", "The name or file of the failure catalogue to update (default: 'public-cloud')", of_fit, text(a.fit.catalog)},
       {"open-until", "TIME", "The end time to assume for outages that have none in the log, such as 2025-12-31", of_fit | of_run,
        text(a.fit.columns.open_until), Option::in_logs},
-      {"time-format", "FORMAT", "The timestamp format, such as '%m/%d/%Y %H:%M' (default: ISO 8601, common date formats or seconds)", of_fit | of_run,
+      {"time-format", "FORMAT",
+       "The timestamp format, such as '%m/%d/%Y %H:%M'. By default, nines detects ISO 8601, common date formats and Unix time", of_fit | of_run,
        text(a.fit.columns.time_format, is_time_format, "%Y or %y, %m, %d and, if there are any, %H, %M, %S, each once"), Option::in_logs},
       {"where", "NAME=VALUE",
        "Use only the records in which the column or label NAME equals VALUE. Repeat the option to filter on other columns or to allow more values",

@@ -6,6 +6,8 @@
 
 #include <fmt/format.h>
 
+#include "scenarios/import/products/members.hpp"
+
 namespace nines::scenarios {
 namespace {
 

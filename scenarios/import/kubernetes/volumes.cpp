@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/import/kubernetes/cloud.hpp"
+#include "scenarios/import/products/members.hpp"
 #include "scenarios/import/products/table.hpp"
 #include "scenarios/import/seen_components.hpp"
 

@@ -100,7 +100,8 @@ class Members(unittest.TestCase):
             self.assertLess(self.longest_outage_s(scenario(profile, 5, replication=5, script=script, length="10min"), *healing), 40)
         vault = scenario("vault", 5, replication=5, script=script, length="10min").replace("state:", "unseal: auto, state:")
         self.assertEqual(self.longest_outage_s(vault, *healing), 120)
-        self.assertIn("cannot rejoin until operators delete the data and add it again. This is assumed to happen 30 min after the server is back", self.words("incident", vault, *healing))
+        self.assertIn("cannot rejoin until operators delete the data and add it again. This is assumed to happen 30 min after the server is back",
+                      self.words("incident", vault, *healing))
         self.assertLess(self.longest_outage_s(vault, *healing, "--set", "operations.memberReplacement.by=operator"), 40)
 
     def test_the_solver_counts_the_wait_of_removed_servers_or_refuses(self):

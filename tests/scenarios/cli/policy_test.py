@@ -177,7 +177,8 @@ def volumes_and_members_stay_where_they_are():
     said = compare(5, placed("nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + zone + "}"), ("1a", "1b"), "--in-place")
     assert "volumes in us-east-1" in said, said
     apart = "[{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: queues}}}]"
-    assert "two brokers can now run on the same node" in compare(5, placed("podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + apart + "}"), QUEUES)
+    assert "two brokers can now run on the same node" in compare(
+        5, placed("podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: " + apart + "}"), QUEUES)
     assert "Unknown release" in compare(7, servers("etcd:v3.5.9"), ("v3.5.9", "latest"), "--in-place")
 
 

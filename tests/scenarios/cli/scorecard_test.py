@@ -131,7 +131,8 @@ class Choices(Commands):
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
         self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone outage is '3 replicas, 3 zones'")
-        self.assertRegex(plain(said), r"Best design .*However, it is less safe than 'replicas 3, zones 3'\. If a zone is destroyed.*If a zone fails, all requests")
+        self.assertRegex(plain(said),
+                         r"Best design .*However, it is less safe than 'replicas 3, zones 3'\. If a zone is destroyed.*If a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
         self.assertRegex(said, r"(?m)^ +3 +3 +shortlist +✓ met")
 
@@ -153,7 +154,8 @@ class Choices(Commands):
 
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
-        self.assertRegex(" ".join(said.split()), r"The design '5 replicas' costs \S+ \w+ more than '3 zones'\. It loses its quorum less often \(once in \d+ years instead of")
+        self.assertRegex(" ".join(said.split()),
+                         r"The design '5 replicas' costs \S+ \w+ more than '3 zones'\. It loses its quorum less often \(once in \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]

@@ -143,7 +143,8 @@ class Verdicts(unittest.TestCase):
         rule = ("operations.dataIn=eu", "expect=[layout.regions_outside <= 0]")
         for kind, region in {"met": "eu-west-3", "missed": "us-east-1", "cannot_work": "eu-central-1"}.items():
             self.assertEqual(self.solved("warm.yaml", *rule, "operations.recoveryRegion=" + region)["design_verdict"]["kind"], kind)
-        self.assertRegex(self.text("run warm.yaml --method exact", "operations.recoveryRegion=eu-central-1"), "Verdict ✗ cannot work: recovery is in the cluster's own region Cost")
+        self.assertRegex(self.text("run warm.yaml --method exact", "operations.recoveryRegion=eu-central-1"),
+                         "Verdict ✗ cannot work: recovery is in the cluster's own region Cost")
 
     def test_the_paper_of_an_advice_shows_where_data_stay(self):
         self.nines("advise --region frankfurt --profile etcd-3.6 --load 500/s --data-in eu --rto 4h --write a.yaml -o paper.html", codes=(0,))

@@ -82,7 +82,7 @@ function paper_bill() {
       ),
       el('tfoot', null, row('Total', total)),
     ),
-    parts && el('p', {class: 'remark'}, `By part: ${paper_words(parts)}.`),
+    parts && el('p', {class: 'remark'}, `Monthly cost by part: ${paper_words(parts)}.`),
     left_out.length > 0 && el('p', {class: 'remark'}, el('b', null, 'Not included: '), paper_words(listed(left_out)) + '.'),
   );
 }
