@@ -11,7 +11,7 @@ orchestration: {clusterSize: "3", partitionCount: "3", replicationFactor: "3"}
 YAML
 expect 0 "import" "$NINES" import helm -f values.yaml --region eu-central-1 --zones 3 --machine m6i.xlarge -o imported.yaml
 
-# asks COLUMNS QUESTION PATTERN COMMAND...: appends the output of the command to the answers, and searches it for the pattern.
+# asks COLUMNS QUESTION PATTERN COMMAND...: appends the output of the command to the answers, and searches its first ten lines for the pattern.
 asks() {
   columns=$1 question=$2 pattern=$3
   shift 3
@@ -19,15 +19,15 @@ asks() {
   COLUMNS=$columns timeout 60 "$NINES" "$@" >out 2>err </dev/null || fail "$question: nines $*"
   cat out >>"answers_$columns.txt"
   echo >>"answers_$columns.txt"
-  grep -qE -- "$pattern" out || fail "$question: no answer in the output of nines $*"
+  head -n 10 out | grep -qE -- "$pattern" || fail "$question: no answer in the first ten lines of nines $*"
   [ "$(grep -v -- '--set' out | wc -L)" -le "$columns" ] || fail "$question: a line is wider than $columns columns"
 }
 
 for columns in 80 140; do
   for file in sized imported; do
     asks $columns "How many nines?" 'Availability +99\.[0-9]+ %' run $file.yaml --method exact
-    for pattern in 'tolerates [0-9n]' 'Quorum loss +[0-9]' 'without a zone' 'Cost .*[0-9] USD a month'; do
-      tr -s ' \n' ' ' <out | grep -qE "$pattern" || fail "$file: '$pattern' is not in the output of $columns columns"
+    for pattern in 'tolerates [0-9n]' 'Quorum loss +[0-9]' '[0-9] instances/s without a zone' 'Cost .*[0-9] USD a month'; do
+      grep . out | head -n 12 | tr -s ' \n' ' ' | grep -qE "$pattern" || fail "$file: '$pattern' is not in the first twelve lines of $columns columns"
     done
     asks $columns "What is the weakest point?" '^ +Weak point +the cluster stops ' explain $file.yaml
     asks $columns "What does it cost?" '[0-9] USD a month' cost $file.yaml --as-of 2026-12-01
