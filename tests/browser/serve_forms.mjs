@@ -38,6 +38,7 @@ async function has_figures_of(page, scenario, ...settings) {
 }
 
 async function looks_right(page) {
+  await page.locator('#work:empty').waitFor({state: 'attached', timeout: 0}); // On a phone, the progress is a bar on top of the page.
   await page.evaluate(() => scrollTo(0, 0)); // Otherwise text may lie under the tabs.
   await check_layout(page);
   await check_accessibility(page);
