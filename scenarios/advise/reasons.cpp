@@ -111,7 +111,7 @@ std::string unsearched_said(const Design& design, const Needs& needs) {
   if (design.installation != nullptr) all.insert(all.end(), {"each service's replicas and resources", "the storage's disk type", "managed services"});
   if (product.has_topics()) all.emplace_back("fewer brokers with tiered storage");
   if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
-  if (!needs.has_own_sites()) all.emplace_back("discounts");
+  if (!needs.has_own_sites()) all.insert(all.end(), {"burstable machine types", "discounts"});
   return analysis::capitalized(analysis::listed(all)) + '.';
 }
 

@@ -2,7 +2,7 @@
 
 The reference search shares no code with `nines advise`. It edits the file at random, and keeps an edit if the bill falls
 and `nines run` accepts the result. It keeps the margins that `run` does not check: the sizes of the disks, and the
-memory of each replica and of the storage.
+memory of each replica and of the storage. It tries no burstable machine types, which the advice lists as not searched.
 
 Without arguments, two sets of requirements are tested. Give the numbers of sets to test those, or --all for 24.
 """
@@ -22,6 +22,7 @@ import yaml
 NINES = os.environ["NINES"]
 FEW, EDITS = (0, 4), 600
 MOST_REGRET, MOST_MEDIAN = 0.05, 0.01
+CATALOG = pathlib.Path(__file__).resolve().parents[3] / "scenarios/catalog"
 MACHINES = "{s: {cores: 4, memory: 16GiB, price: 120 EUR}, m: {cores: 8, memory: 32GiB, price: 220 EUR}}"
 PLACES = (("--region", "eu-central-1"), ("--region", "westeurope"), ("--region", "europe-west1"),
           ("--sites", "{north: {halls: 3}, south: {halls: 3}}", "--round-trips", "3ms", "--machines", MACHINES))
@@ -66,14 +67,18 @@ def is_accepted(design, alarms):
     return done.returncode == 0 and len(json.loads(done.stdout)["alarms"]) <= alarms
 
 
+def rows_of(table):
+    return csv.DictReader(line for line in table.read_text().splitlines() if not line.startswith("#"))
+
+
 def machine_types(design):
     own = design["topology"].get("machines")
     if own:
         return list(own)
-    prices = pathlib.Path(__file__).resolve().parents[3] / "scenarios/catalog/prices" / (design["catalogs"]["prices"] + ".csv")
     region = design["topology"]["regions"][0]["name"]
-    rows = csv.DictReader(line for line in prices.read_text().splitlines() if not line.startswith("#"))
-    return sorted({row["name"] for row in rows if row["what"] == "machine" and row[region] and not row["name"].startswith("t")})
+    priced = {row["name"] for row in rows_of(CATALOG / "prices" / (design["catalogs"]["prices"] + ".csv")) if row["what"] == "machine" and row[region]}
+    burstable = {row["type"] for table in CATALOG.glob("machines/*.csv") for row in rows_of(table) if row.get("family") == "burstable"}
+    return sorted(priced - burstable)
 
 
 def holders_of_programs(design):
