@@ -34,7 +34,8 @@ void add_once(std::string item, std::vector<std::string>& items) {
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
   std::string text = verdict_text(verdict);
   if (!verdict.obstacles.empty()) return text + ": " + obstacles_named(verdict, longest_verdict - width(text + ": "));
-  if (verdict.is_met() && requirements.empty()) return verdict.requirements > 0 ? text : text + ": it has no requirements (add them under 'expect:')";
+  if (verdict.is_met() && requirements.empty())
+    return verdict.requirements > 0 ? text : text + ", because the scenario has no requirements. Add them under 'expect:'";
   const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;
   std::vector<std::string> names;
   for (const Expectation& line : verdict.is_met() ? requirements : verdict.missed)
@@ -86,13 +87,13 @@ AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subjec
                   (cluster.regions.size() > 1 ? " the regions" : " the region"));
   if (has_assumed_split(cluster)) all.emplace_back("an even split of the load");
   if (const auto& retention = cluster.disasters.retention; retention && !retention->kept_s)
-    all.push_back("backups kept for over " + time_said(retention->needed_s));
+    all.push_back("a backup retention of over " + time_said(retention->needed_s));
   if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("{broker}s pinned to zones"));
   if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the scheduler's median layout");
   if (subject.keeps_programs_apart) all.emplace_back("the pods of each service on different nodes");
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy != nullptr && cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("one task per process instance");
-  if (!all.empty()) sentences.push_back("the figures assume " + listed(all));
+  if (!all.empty()) sentences.push_back("the results assume " + listed(all));
 
   std::vector<std::string> estimated;
   const auto is_guessed = [](Grounds grounds) { return grounds == Grounds::assumed || grounds == Grounds::unknown; };

@@ -55,8 +55,13 @@ bool has_own_row(const ThroughputLeft& left, const ClusterFigures& figures) {
 std::string with_functions(std::vector<std::string> all, const std::vector<std::string>& capabilities) {
   if (!capabilities.empty()) all.push_back(function_called(capabilities.front()));
   if (capabilities.size() == 2) all.push_back(function_called(capabilities.back()));
-  if (capabilities.size() > 2) all.push_back(grouped(capabilities.size() - 1) + " other functions");
+  if (capabilities.size() > 2) all.push_back(grouped(capabilities.size() - 1) + " other features");
   return listed(all);
+}
+
+// `stopped` lists what fails with this kind of place, although the cluster keeps its quorum.
+AnswerLine outage_line(const std::string& place, const std::string& stopped) {
+  return {capitalized(place) + " stops", stopped.empty() ? "" : "a " + place + " outage takes down " + stopped};
 }
 
 }  // namespace
@@ -119,7 +124,7 @@ AnswerLine requests_line(const ClusterFigures& figures) {
 
 AnswerLine availability_and_requests_line(const ClusterFigures& figures) {
   AnswerLine line = availability_line(figures);
-  if (const auto served = figures.value(named::requests_succeeded)) line.words += "; " + percent_up(*served) + " of the requests succeed";
+  if (const auto served = figures.value(named::requests_succeeded)) line.words += ". The request success rate is " + percent_up(*served);
   return line;
 }
 
@@ -148,7 +153,7 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
   const auto fraction = figures.value(named::quorum_fraction);
   auto mean_s = figures.value("quorum_loss.cluster.mean");
   if (!mean_s && fraction) mean_s = *fraction * seconds_in_a_year / *often->value;
-  if (mean_s) line.words += ", " + time_said(*mean_s) + " on average";
+  if (mean_s) line.words += ", lasting " + time_said(*mean_s) + " on average";
   return line;
 }
 
@@ -183,8 +188,7 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
     line.words += "; " + number_for(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
                   (figures.cluster.peak_per_s > 0 ? ", " + number_for(figures.cluster.peak_per_s) + " at peaks" : "") +
                   (says_all && figures.cluster.is_task_assumed ? ", assuming one task per instance" : "");
-  if (left && !left->stopped.empty())
-    line.words += "; after a " + left->place + " fails, " + left->stopped.substr(0, says_all ? std::string::npos : left->stopped.find(';'));
+  if (left && !left->stopped.empty()) line.words += "; after a " + left->place + " fails, " + left->stopped;
   if (const Metric* carried = figures.find(named::throughput_healthy); !says_all && is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
     const double measured = measured_for(*carried, *figures.metrics).value_or(0);
     line.words += measured > 0 ? "; untested above " + carried_said(measured, bytes) : "; untested";
@@ -207,8 +211,13 @@ std::string brief_throughput_words(const ClusterFigures& figures) {
              (cluster.is_load_assumed ? "" : " needed") + (cluster.peak_per_s > 0 ? ", " + number_for(cluster.peak_per_s) + " at peaks)" : ")");
   const std::optional<ThroughputLeft> left = throughput_left(figures);
   if (!left) return words;
-  if (!left->stopped.empty()) return words + "; after a " + left->place + " fails, " + left->stopped.substr(0, left->stopped.find(';'));
-  return has_own_row(*left, figures) ? words : words + "; " + load(left->per_s) + " after a " + left->place + " fails";
+  if (has_own_row(*left, figures)) return words;
+  return words + ". After a " + left->place + " fails, " + (left->stopped.empty() ? "the cluster sustains " + load(left->per_s) : left->stopped);
+}
+
+bool says_what_zone_stops(const ClusterFigures& figures) {
+  const std::optional<ThroughputLeft> left = throughput_left(figures);
+  return left && left->place == figures.places.zone && !left->stopped.empty();
 }
 
 AnswerLine extrapolation_line(const ClusterFigures& figures) {
@@ -216,8 +225,8 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "throughput is untested above " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
-                            : "throughput is untested: no load test is known";
+  line.words = measured > 0 ? "no known load test has exceeded " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
+                            : "no known load test confirms this throughput";
   return line;
 }
 
@@ -241,7 +250,8 @@ AnswerLine site_loss_line(const ClusterFigures& figures) {
   return {.figure = is_zone                                                  ? "Zone lost"
                     : cluster.regions.size() > 1 && !cluster.is_part_of_site ? "Regions lost"
                                                                              : "Region lost",
-          .words = lost.empty() ? lost : (cluster.regions.size() > 1 ? "the loss of " + plain(cluster.site) : "this") + " happens " + lost};
+          .words = lost.empty() ? lost
+                                : (cluster.regions.size() > 1 ? "the permanent loss of " + plain(cluster.site) : "a permanent loss") + " happens " + lost};
 }
 
 std::string lost_work_said(double seconds) {
@@ -253,13 +263,13 @@ AnswerLine zone_takes_line(const ClusterFigures& figures) {
   if (!survives || !survives->zone) return {};
   std::vector<std::string> all;
   if (figures.cluster.has_fragile_storage) all.emplace_back("the secondary storage");
-  return {capitalized(figures.places.zone) + " stops", with_functions(std::move(all), survives->zone_takes)};
+  return outage_line(figures.places.zone, with_functions(std::move(all), survives->zone_takes));
 }
 
 AnswerLine region_takes_line(const ClusterFigures& figures) {
   const std::optional<SurvivedFailures>& survives = figures.cluster.survives;
   if (!survives) return {};
-  return {capitalized(figures.places.region) + " stops", with_functions({}, survives->region_takes)};
+  return outage_line(figures.places.region, with_functions({}, survives->region_takes));
 }
 
 AnswerLine recovery_line(const ClusterFigures& figures) {
@@ -276,14 +286,15 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
   constexpr double notably = 1.2;
   const double clients_s = std::max(figures.value("loss.zone_destroyed.seconds").value_or(0), figures.value("loss.region_destroyed.seconds").value_or(0));
   if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + time_said(clients_s) + ')';
-  if (outage && outage->takes_s) words += "; if " + place(*outage) + " only fails, writes resume after " + time_said(*outage->takes_s);
+  if (outage && outage->takes_s) words += ". If " + place(*outage) + " has a temporary outage, writes resume after " + time_said(*outage->takes_s);
   if (deletion && deletion->takes_s)
-    words += "; if data is deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s);
-  if (const std::string stopped = region_takes_line(figures).words; !stopped.empty())
-    words += "; the RTO does not cover " + stopped + ", whose services run in one " + region;
+    words += ". If data is deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s);
+  const std::optional<SurvivedFailures>& survives = figures.cluster.survives;
+  if (const std::string stopped = survives ? with_functions({}, survives->region_takes) : ""; !stopped.empty())
+    words += ". The RTO does not cover " + stopped + ", whose services run in one " + region;
   else if (figures.cluster.has_lone_optimize)
-    words += std::string("; the RTO does not cover Optimize, which runs in one ") + region;
-  if (figures.cluster.is_history_unknown) words += "; the size of the history is unknown, and a large history takes longer to restore";
+    words += std::string(". The RTO does not cover Optimize, which runs in one ") + region;
+  if (figures.cluster.is_history_unknown) words += ". The size of the history is unknown, and a large history takes longer to restore";
   return {.figure = "Recovery", .words = words};
 }
 
@@ -316,7 +327,7 @@ AnswerLine data_loss_line(const ClusterFigures& figures) {
     if (lost->high) line.words = "at most " + frequency_said(*lost->high) + " (none was seen)";
   } else {
     const bool may_be_more = lost->high && !lost->detail.empty();
-    line.words = frequency_said(*lost->value) + (may_be_more        ? "; at worst " + frequency_said(*lost->high) + " (" + lost->detail + ')'
+    line.words = frequency_said(*lost->value) + (may_be_more        ? ", or at worst " + frequency_said(*lost->high) + " (" + lost->detail + ')'
                                                  : *lost->value > 0 ? ", from all causes"
                                                                     : "");
   }
@@ -346,8 +357,8 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   std::string words = (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
   words += " rests on estimated failure rates or durations";
-  if (!assumed->detail.empty()) words += ", mainly those of " + assumed->detail;
-  return worded_line("Assumed", words + as_hint(". Set your own in 'faults:', or derive them with 'nines fit'"));
+  if (!assumed->detail.empty()) words += ", mainly for " + assumed->detail;
+  return worded_line("Assumed", words + as_hint(". Set your own rates under 'faults:', or estimate them from your outage logs with 'nines fit'"));
 }
 
 void add_line(AnswerLine line, std::vector<AnswerLine>& lines) {

@@ -42,11 +42,12 @@ enum class Limits : std::uint8_t { said, unsaid };                         // Wh
 // "268 instances/s, 240 after a zone fails; 100 needed"
 AnswerLine throughput_line(const ClusterFigures& figures, Limits limits = Limits::said);
 std::string brief_throughput_words(const ClusterFigures& figures);  // "266 instances/s when healthy (100 needed)"
+bool says_what_zone_stops(const ClusterFigures& figures);           // Whether those words name the partitions that a zone outage stops.
 // What stops with a zone although the quorums remain: "the secondary storage and login".
 AnswerLine zone_takes_line(const ClusterFigures& figures);
 AnswerLine region_takes_line(const ClusterFigures& figures);
 AnswerLine extrapolation_line(const ClusterFigures& figures);
-AnswerLine site_loss_line(const ClusterFigures& figures);  // "this happens once in 500 years. All data is lost, ..."
+AnswerLine site_loss_line(const ClusterFigures& figures);  // "a permanent loss happens once in 500 years. All data is lost, ..."
 // "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...".
 AnswerLine recovery_line(const ClusterFigures& figures);
 AnswerLine retention_line(const ClusterFigures& figures);  // Whether the backups reach back before a mistake.

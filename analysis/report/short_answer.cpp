@@ -172,11 +172,12 @@ class Writer {
     return card;
   }
 
-  // A brief answer joins several rows in one line, where they must read as a phrase.
+  // A brief answer joins several rows in one line, where they must read as sentences.
   static void reword_for_brief(const ClusterFigures& figures, Score& score) {
     const std::string& metric = score.row->metric;
     if (metric == named::throughput_healthy) score.words = brief_throughput_words(figures);
-    if (metric == named::latency_p99 && score.words == "overloaded") score.words = "is unbounded, because the cluster is overloaded";
+    if (metric == named::latency_p99 && score.words == "overloaded") score.words = "unbounded, because the cluster is overloaded";
+    if (metric == named::throughput_zone_lost && says_what_zone_stops(figures)) score.text.clear();
   }
 
   bool has_several() const { return clusters_.size() > 1; }
@@ -245,8 +246,8 @@ class Writer {
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
     const std::string function = function_called(name) + cluster, uptime = percent_up(*weakest->value);
-    answer_.lines.push_back({"Functions", number > 1 ? "the least available of the " + grouped(number) + " functions is " + function + ", at " + uptime
-                                                     : function + ", " + uptime});
+    answer_.lines.push_back({"Functions", number > 1 ? "the feature with the lowest availability is '" + function + "' (" + uptime + ')'
+                                                     : "the availability of '" + function + "' is " + uptime});
   }
 
   // The cluster whose downtime depends most on assumptions.

@@ -49,7 +49,7 @@ AnswerLine whole_line(const Metrics& metrics) {
     words += ranges_said(downtime_of_whole(*whole, metrics));
   }
   const Metric* some = find(metrics, "capability." + std::string(named::some_cluster) + ".uptime");
-  if (some != nullptr && some->value) words += "; " + percent_up(*some->value) + " for at least one";
+  if (some != nullptr && some->value) words += ". At least one cluster is up " + percent_up(*some->value) + " of the time";
   return {"Availability", words};
 }
 
@@ -67,7 +67,7 @@ bool is_mean_far_better(const Metric* uptime_all, const Metric* uptime_mean) {
 std::string mean_partition_said(const ClusterFigures& figures) {
   if (!is_mean_far_better(figures.find(named::uptime_all), figures.find(named::uptime_mean))) return {};
   const double minutes = minutes_down_at(figures.value(named::uptime_mean).value_or(1));
-  return figures.cluster.words.say("; the mean {partition} is down for ") + time_said(60 * minutes);
+  return figures.cluster.words.say(". An individual {partition} is down for only ") + time_said(60 * minutes) + " on average";
 }
 
 }  // namespace nines::analysis

@@ -16,6 +16,6 @@ AnswerLine whole_causes_line(const Metrics& metrics);
 
 // Whether the mean partition has less than half of the cluster's downtime. Either metric may be null.
 bool is_mean_far_better(const Metric* uptime_all, const Metric* uptime_mean);
-std::string mean_partition_said(const ClusterFigures& figures);  // Then "; the mean partition is down for 12 min", else nothing.
+std::string mean_partition_said(const ClusterFigures& figures);  // Then ". An individual partition is down for only ...", else nothing.
 
 }  // namespace nines::analysis

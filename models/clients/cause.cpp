@@ -16,7 +16,7 @@ CauseWords words_of(Cause cause) {
               "clients have stopped reconnecting and must be restarted, "
               "which you can prevent by setting client.maxReconnects to -1"};
     case cut_link: return {"cut link", "the servers of some clients cannot reach the leader"};
-    case no_quorum: return {"no quorum", "too few replicas are up and can reach each other"};
+    case no_quorum: return {"no quorum", "too few replicas are reachable to form a quorum"};
     case failover: return {"failover", "there is no quorum until operators fail over to the other region"};
     case forced_restart:
       return {"recovery", "there is no quorum until operators force the surviving replicas into service"};

@@ -189,8 +189,8 @@ void label_family(const std::vector<MetricName>& listed, std::size_t size, Check
   std::vector<std::string> subjects;
   subjects.reserve(listed.size());
   for (const MetricName& name : listed) subjects.push_back(member_called(name).value().subject);
-  row.note = "The row '" + row.label + "' refers to " + analysis::listed(subjects) + '.';
-  if (subjects.size() > 1) row.note += " It shows the figures for " + subjects.front() + '.';
+  row.note = "The row '" + row.label + "' covers " + analysis::listed(subjects) + '.';
+  if (subjects.size() > 1) row.note += " Its numbers are those for " + subjects.front() + '.';
 }
 
 // One check for a family of metrics: that of the worst one. It lists the others that failed.

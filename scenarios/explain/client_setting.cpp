@@ -53,12 +53,12 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   const std::string words = std::string(wait.all > wait.requests ? "job workers" : "clients") + (wait.is_lower_bound ? " wait over " : " wait up to ") +
                             analysis::time_said(seconds(wait.all)) + " for a server that has stopped responding";
   const std::vector<ClientRemedy> all = remedies_for_clients(cluster);
-  if (all.empty()) return {"Dead server", words + ". No known setting shortens this"};
+  if (all.empty()) return {"Dead server", words + ". No known setting shortens this wait"};
   const ClientRemedy& remedy = all.front();
   if (remedy.wait.all == wait.all)
-    return {"Dead server", words + ". To make requests fail for " + analysis::time_said(seconds(remedy.wait.requests)) + " instead of " +
-                               analysis::time_said(seconds(wait.requests)) + ", " + analysis::plain(remedy.what)};
-  const char* price = remedy.fails_more ? ". However, more requests will then fail" : "";
+    return {"Dead server", words + ". To shorten the period of failed requests from " + analysis::time_said(seconds(wait.requests)) + " to " +
+                               analysis::time_said(seconds(remedy.wait.requests)) + ", " + analysis::plain(remedy.what)};
+  const char* price = remedy.fails_more ? ". The drawback is that more requests will fail" : "";
   return {"Dead server", words + (remedy.wait.is_lower_bound ? ". To shorten the wait to over " : ". To shorten the wait to ") +
                              analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
 }

@@ -44,12 +44,13 @@ std::optional<DowntimeSplit> downtime_split(const world::Options& world, std::si
 
 std::string hardware_said(const DowntimeSplit& split) {
   const double stays = split.common + split.elections, least = 0.005 * (stays + split.removable);
-  if (stays < least) return "more machines can remove almost all of the downtime";
+  if (stays < least) return "adding machines could remove almost all of the downtime";
   std::vector<std::string> parts;
-  if (split.common >= least) parts.push_back("faults that hit all brokers (" + minutes_said(split.common) + ')');
+  if (split.common >= least) parts.push_back("faults that hit all brokers at once (" + minutes_said(split.common) + ')');
   if (split.elections >= least) parts.push_back("elections and restarts (" + minutes_said(split.elections) + ')');
-  return "more machines save " + (split.removable < least ? "almost nothing" : "at most " + minutes_said(split.removable) + " a year") +
-         ". They do not help against " + parts.front() + (parts.size() > 1 ? " or " + parts.back() : "");
+  return "adding machines would save " +
+         (split.removable < least ? "almost no downtime" : "at most " + minutes_said(split.removable) + " of downtime a year") +
+         ". It would not prevent the downtime from " + parts.front() + (parts.size() > 1 ? " or from " + parts.back() : "");
 }
 
 std::string practice_said(const DowntimeSplit::Practice& practice) {

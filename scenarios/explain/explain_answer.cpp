@@ -53,7 +53,7 @@ bool is_left_to_chance(const analysis::ClusterFigures& figures) {
 std::string survival_words(const std::string& places, const analysis::ClusterFigures& figures) {
   if (is_left_to_chance(figures)) return analysis::installations_said(*figures.find(analysis::named::survives_zone)) + " the loss of every zone";
   const bool is_pinned = figures.cluster.layout == analysis::Subject::Cluster::Layout::pinned;
-  return "it survives the loss of any one " + places + (is_pinned ? figures.cluster.words.say(" if its {broker}s are pinned") : "");
+  return "the cluster survives the loss of any one " + places + (is_pinned ? figures.cluster.words.say(" if its {broker}s are pinned") : "");
 }
 
 // Names the smallest place whose loss stops a partition. If there is none, names a pair of zones whose loss does.
@@ -78,7 +78,7 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
   if (weakest->what == "region" && world::failover_of(world, cluster) != nullptr) words += " until the failover";
   words += " if " + failure_words(*weakest, subject.zones);
   if (survived == "zone" || survived == "region") return words + ". " + analysis::capitalized(survival_words(survived, figures));
-  return survived.empty() ? words : words + ". It survives the loss of any one " + survived;
+  return survived.empty() ? words : words + ". The cluster survives the loss of any one " + survived;
 }
 
 // For example ", for 53 USD a month more".
@@ -104,7 +104,7 @@ analysis::AnswerLine missing_backups_line(const analysis::ClusterFigures& figure
   const analysis::Disasters& disasters = figures.cluster.disasters;
   if (!disasters.deletion || std::isfinite(disasters.deletion->loses_s)) return {};
   if (disasters.retention) return analysis::retention_line(figures);
-  return {"Backups", "none, so a mistake can destroy all data. Take one every day: set 'operations.backup: {every: 24h}'"};
+  return {"Backups", "there are none, so an operator error can destroy all data. For daily backups, set 'operations.backup: {every: 24h}'"};
 }
 
 std::string loss_clause(double lost_s) {
@@ -146,14 +146,17 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
   const bool share_certainty = shown.size() > 1 && std::ranges::all_of(shown, always_wins);
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Improvement& one = *shown[i];
-    lines.push_back({&one == best                                  ? "Best change"
-                     : &one == &*most_effective && best != nullptr ? "Most gain"
-                                                                   : "Other change",
-                     improvement_said(one, currency) + (one.ranking && !share_certainty ? ". " + gain_certainty_said(*one.ranking) : "") +
-                         (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
+    const bool gains_most = &one != best && &one == &*most_effective && best != nullptr;
+    const char* label = gains_most ? "Most gain" : "Other change";
+    // Another change may save more downtime, so the line says in what sense this one gains most.
+    const char* why = gains_most ? ". No other change prevents as many failed requests" : "";
+    lines.push_back({&one == best ? "Best change" : label, improvement_said(one, currency) + why +
+                                                               (one.ranking && !share_certainty ? ". " + gain_certainty_said(*one.ranking) : "") +
+                                                               (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
     if (&one == best || (best != nullptr && best->is_protection && i == 1 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
-  if (share_certainty) lines.push_back({"Confidence", "each of these changes reduces the downtime in all trials with plausible failure rates"});
+  if (share_certainty)
+    lines.push_back({"Confidence", "each of these changes still helps when the failure rates are varied within their plausible ranges"});
 }
 
 // A practice is no setting, so it has no line to write. It is named if no change is listed, or if it saves more than any.
@@ -164,7 +167,7 @@ void add_practice(const DowntimeSplit& split, const std::vector<Improvement>& im
     lines.push_back({improvements.empty() ? "Best change" : "Practice", analysis::reworded(practice_said(*split.practice), words)});
   if (!improvements.empty()) return;
   if (!can_propose_changes(cluster))
-    lines.push_back({"Not tried", "other replicas or zones, because the cluster has several node pools or its own placement"});
+    lines.push_back({"Not tried", "we did not vary the replicas or zones, because the cluster has several node pools or a custom placement"});
   else if (!split.practice)
     lines.push_back(
         {"Best change", "none found. More replicas or zones would save less than 5 %, fail just as many requests, or break a requirement"});
@@ -189,12 +192,13 @@ void add_misses(const analysis::Report& report, analysis::ShortAnswer& answer) {
 
 void add_repair(const repair::Repair& repaired, const std::string& currency, analysis::ShortAnswer& answer) {
   answer.lines.push_back({"Repair", repaired.change.what + price_said(repaired.change, currency) +
-                                        (repaired.still_misses ? ". The design then works, but still misses a requirement" : ". The design then works")});
+                                        (repaired.still_misses ? ". With this change, the design works but still misses a requirement"
+                                                               : ". With this change, the design works")});
   add_settings(repaired.change.settings, answer.lines);
 }
 
 void add_remedy(const std::optional<Improvement>& remedy, const std::string& currency, analysis::ShortAnswer& answer) {
-  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(*remedy, currency) + ". The design then misses no requirement"
+  answer.lines.push_back({"Remedy", remedy ? remedy->what + price_said(*remedy, currency) + ". With this change, the design misses no requirement"
                                            : "none of the changes tried is enough. Use 'nines advise' to search for other designs"});
   if (remedy) add_settings(remedy->settings, answer.lines);
 }

@@ -104,11 +104,11 @@ std::optional<LargerDisks> larger_disks(const Scenario& scenario, const world::O
 std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   const services::Exporter* exporter = world::exporter_of(world, cluster);
   if (exporter == nullptr || exporter->fills_after >= year) return std::nullopt;
-  std::string words = exporter->fills_after > 0ns ? "if exports stop, the disks are full after " + analysis::time_said(seconds(exporter->fills_after))
+  std::string words = exporter->fills_after > 0ns ? "if the exporters stop, the disks fill up in " + analysis::time_said(seconds(exporter->fills_after))
                                                   : "the disks are full as soon as exports stop";
   if (exporter->fills_after < night)
-    words +=
-        ". To last a night (16 h), they need " + analysis::said(std::ceil(BrokerDisks(scenario, world, cluster).size_for(night) / 0x1p30)) + " GiB";
+    words += ". To last through a night without staff (16 h), each disk needs " +
+             analysis::said(std::ceil(BrokerDisks(scenario, world, cluster).size_for(night) / 0x1p30)) + " GiB";
   return analysis::AnswerLine{"Full disk", words};
 }
 

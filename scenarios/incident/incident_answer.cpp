@@ -42,7 +42,7 @@ void add_latency(const Played& played, const IncidentResult& result, analysis::S
 std::string outage_words(const std::vector<OutageStatement>& outages) {
   std::string words;
   for (const OutageStatement& outage : outages)
-    words += (words.empty() ? "" : ". Also, ") + outage.words + (outage.why.empty() ? "" : ", because " + outage.why);
+    words += (words.empty() ? "" : ". Also, ") + outage.words + (outage.why.empty() ? "" : ". This happens because " + outage.why);
   return words.empty() ? "none that lasts a second or more" : words;
 }
 
@@ -91,7 +91,7 @@ std::string rejected_words(const Played& played, const Gap& gap) {
     if (interval.from >= gap.from && interval.to <= gap.to) in_gap += interval.counts.rejected_in_all();
   if (in_gap == 0 || gap.length() < 1s) return analysis::listed(parts);
   const bool is_all = in_gap == played.timeline.total.rejected_in_all();
-  return analysis::listed(parts) + ", " + (is_all ? "all" : analysis::grouped(in_gap)) + " of them during the outage";
+  return analysis::listed(parts) + ". The outage accounts for " + (is_all ? "all" : analysis::grouped(in_gap)) + " of them";
 }
 
 void add_retries(const Played& played, analysis::ShortAnswer& answer) {
@@ -120,7 +120,7 @@ void add_exports(const Played& played, analysis::ShortAnswer& answer) {
                                                                   analysis::grouped(static_cast<std::uint64_t>(lag->most_records)) + " records" + drains});
 }
 
-// "Unavailable  Operate and login for 2 min; completing jobs for 4 s"
+// "Unavailable  for 2 min: Operate and login. For 4 s: completing jobs"
 void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
   const std::vector<LostCapability>& all = played.lost_capabilities;
   std::string words;
@@ -129,7 +129,8 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
     std::vector<std::string> names;
     for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i)
       names.push_back(all[i].name == "consume" ? "reading messages" : analysis::function_called(all[i].name));
-    words += (words.empty() ? "" : ", ") + analysis::listed(names) + " for " + length;
+    const std::string sentence = "for " + length + ": " + analysis::listed(names);
+    words += words.empty() ? sentence : ". " + analysis::capitalized(sentence);
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;
   if (!words.empty() || (!played.incident.component_stops.empty() && all_complete))
@@ -166,8 +167,8 @@ void add_closed_clients(const Played& played, const Cluster& cluster, analysis::
 }  // namespace
 
 std::string fault_line(const IncidentFault& fault) {
-  const std::string length = fault.to >= Instant{end_of_all_runs} ? "good" : analysis::exact_time_said(seconds(fault.to - fault.from));
-  return "At " + clock_text(fault.from) + ' ' + fault.what + ", for " + length + '.';
+  const std::string length = fault.to >= Instant{end_of_all_runs} ? "is permanent" : "lasts " + analysis::exact_time_said(seconds(fault.to - fault.from));
+  return "At " + clock_text(fault.from) + ", " + fault.what + ". The fault " + length + '.';
 }
 
 analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) {

@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-std::string fault_line(const IncidentFault& fault);  // "At 3:20 zone us-east-1/b is lost, for 3.33 min."
+std::string fault_line(const IncidentFault& fault);  // "At 3:20, zone us-east-1/b is lost. The fault lasts 2 min."
 
 analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario);
 

@@ -387,7 +387,7 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   const Cluster& cluster = scenario.clusters[played.incident.cluster];
   const std::string commands = command_words(cluster);
   analysis::Book book;
-  book.title = "Incident " + played.incident.name + " in " + (scenario.clusters.size() > 1 ? "the cluster " + cluster.name + " of " : "") +
+  book.title = "Incident '" + played.incident.name + "' in " + (scenario.clusters.size() > 1 ? "the cluster " + cluster.name + " of " : "") +
                scenario.metadata.name + ", simulated for " + analysis::exact_time_said(seconds(played.incident.length)) +
                analysis::scope_said({&product_of(cluster).words, 1});
   for (std::size_t f = 0; f < std::min(most_told, played.faults.size()); ++f) book.headline.push_back(fault_line(played.faults[f]));

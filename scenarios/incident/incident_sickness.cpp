@@ -97,7 +97,7 @@ std::string leadership_words(const Played& played, const Cluster& cluster, const
   const std::size_t all = played.deployment.partitions.size();
   if (after == 0) return before == 0 ? "The server is only a follower" : "The server loses its leadership";
   if (all == 1) return before == 1 ? "The server stays the leader" : "The server becomes the leader";
-  return fmt::format("The server {} {} of {}", after == before ? "keeps leading" : "then leads", after, product_of(cluster).words.partitions(all));
+  return fmt::format("The server {} the leader for {} of {}", after == before ? "stays" : "becomes", after, product_of(cluster).words.partitions(all));
 }
 
 // The latency during the fault, and the rejections that clients do not see.

@@ -45,9 +45,8 @@ void warn_of_wasted_zones(const Scenario& scenario, Context& context) {
     context.warning(
         scenario.place_of(cluster.path + (cluster.spread == Spread::zone ? ".brokers" : ".spread")),
         std::to_string(stopped) + " of " + std::to_string(cluster.partitions) +
-            product_of(cluster).words.say(
-                " {partition}s stop if a single zone fails, because it holds too many of their replicas, although the cluster has enough zones") +
-            as_hint(remedy.empty() ? "" : "; write " + remedy + " ('nines explain' says what that saves)"));
+            product_of(cluster).words.say(" {partition}s stop if a single zone fails, because too many of their replicas are in the same zone") +
+            as_hint(remedy.empty() ? "" : ". To fix this, write " + remedy));
   }
 }
 

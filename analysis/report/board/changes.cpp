@@ -66,7 +66,7 @@ class Changes {
       add_time(named::failover_p99, "fails over within", {0.1, 0});
     if (std::ranges::count(varied, named::rto) > 0 ||
         std::ranges::count(to.targets, named::rto, &Target::metric) > 0)
-      add_time(named::rto, "recovers from a disaster in", {0.2, 0});
+      add_time(named::rto, "has an RTO of", {0.2, 0});
     std::ranges::stable_sort(all_, std::greater(), &Change::weight);
   }
 
@@ -195,7 +195,8 @@ std::string clauses_of(const std::vector<Change>& changes) {
 std::string balance_said(const Changes& changes) {
   const std::string gains = clauses_of(changes.gains()), losses = clauses_of(changes.losses());
   if (gains.empty())
-    return losses.empty() ? "has no measurable gain" : "has no measurable gain, and " + losses;
+    return losses.empty() ? "brings no measurable improvement"
+                          : "brings no measurable improvement, and " + losses;
   return losses.empty() ? gains : gains + ", but " + losses;
 }
 
@@ -285,7 +286,7 @@ std::string trade_said(const Design& from, const Design& to) {
   if (!losses.empty()) all.push_back((gains.empty() ? "It " : "But it ") + losses + '.');
   const Difference down = downtime_difference(from, to);
   if (gains.empty() && losses.empty())
-    all.emplace_back("It has no measurable gain or loss.");
+    all.emplace_back("It is not measurably better or worse.");
   else if (!down.is_better && !down.words.empty())
     all.push_back("Its downtime is " + down.words + '.');
   return fmt::format("{}", fmt::join(all, " "));

@@ -97,10 +97,9 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "{} errors and bugs cause {} of each design's yearly downtime. They also cause {} quorum losses per "
-      "year, which the table leaves out.",
-      is_assumed ? "Based on assumed rates, operator" : "Operator", span_said(*minutes, " min"),
-      span_said(*losses));
+      "Each design's yearly downtime includes {} from operator errors and bugs{}. These faults also cause "
+      "{} quorum losses per year, which the table does not count.",
+      span_said(*minutes, " min"), is_assumed ? ", whose rates are assumed" : "", span_said(*losses));
 }
 
 std::string lost_data_note(const Shown& shown, LossKind outage, LossKind destruction) {
@@ -149,7 +148,7 @@ std::string untested_note(const Shown& shown) {
   const auto limit = [](const Design& design) -> std::string {
     if (!design.tested_per_s) return {};
     return *design.tested_per_s > 0
-               ? "is untested above " + carried_said(*design.tested_per_s, design.command_bytes)
+               ? "has not been load-tested above " + carried_said(*design.tested_per_s, design.command_bytes)
                : "has not been confirmed by a load test";
   };
   return by_design(shown, limit, [](const std::string& words, const Called& designs, bool) {
@@ -190,7 +189,7 @@ std::string storage_note(const Shown& shown) {
   if (std::ranges::none_of(shown, [](const Design* design) { return design->brokers_per_s.has_value(); }))
     return {};
   return "The secondary storage limits the throughput. Its size is assumed, and its cost is not included. "
-         "The brokers alone sustain the figure in brackets.";
+         "The number in brackets is the throughput that the brokers could sustain without this limit.";
 }
 
 }  // namespace

@@ -171,7 +171,7 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   const std::vector<std::string> all = given_up(chosen, other);
   std::string words;
   for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : ". ") + capitalized(all[i]);
-  return all.size() > most ? words + ". It has " + number_of(all.size() - most, "more drawback", "more drawbacks") : words;
+  return all.size() > most ? words + ". It is also less safe in " + number_of(all.size() - most, "other respect", "other respects") : words;
 }
 
 std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<const DesignStanding> rivals) {

@@ -6,8 +6,6 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "analysis/report/layout.hpp"
 #include "analysis/report/scorecard/marks.hpp"
 #include "analysis/report/words.hpp"
@@ -24,17 +22,23 @@ std::string in_sentence(std::string title) {
 
 bool is_of_scenario(const ScoreRow& row) { return row.is_verdict() || known_metric(row.metric)->part == MetricPart::bill; }
 
+// The sentence that a brief answer makes of a row that has no line of its own. Empty if the line above already says it.
+std::string appended_sentence(const Score& score) {
+  const std::string& metric = score.row->metric;
+  if (score.text.empty()) return {};
+  const std::string unknown = score.text == "not known" ? score.text : "not known (" + score.text + ')';
+  if (metric == named::latency_p99) return "The p99 latency is " + (score.is_known ? score.words : unknown);
+  if (metric == named::tolerated) return score.is_known ? "The cluster tolerates " + score.text : "The fault tolerance is " + unknown;
+  const std::string failure = "After a" + score.title.substr(score.title.rfind(' ')) + " fails, ";
+  return failure + (score.is_known ? "the cluster sustains " + score.text : "the throughput is " + unknown);
+}
+
 // The line of a row, with the rows that a brief answer appends to it.
 AnswerLine line_at(const Scorecard& card, std::size_t r, ScoreDetail detail) {
   AnswerLine line{card[r].title, card[r].words, card[r].mark};
   if (card[r].row->metric == named::uptime_all && card[r].value) line.topic = AnswerLine::Topic::downtime;
   for (++r; detail == ScoreDetail::brief && r < card.size() && card[r].row->place == ScoreRow::Place::previous_line; ++r) {
-    const std::string title = in_sentence(card[r].title);
-    const std::string& figure = card[r].row->metric == named::latency_p99 ? card[r].words : card[r].text;
-    if (card[r].is_known && card[r].row->metric == named::throughput_zone_lost)
-      line.words += fmt::format("; {} {}", figure, title);
-    else
-      line.words += fmt::format("; {}{}{}", title, card[r].is_known ? " " : ": ", figure);
+    if (const std::string sentence = appended_sentence(card[r]); !sentence.empty()) line.words += ". " + sentence;
     if (card[r].mark == AnswerLine::Mark::bad) line.mark = card[r].mark;
   }
   return line;

@@ -62,6 +62,12 @@ std::string as_label(std::string title, const Needs& needs) {
   return title;
 }
 
+// Whether the board has a design that meets the user's requirements, and is passed over only because it has too few zones.
+bool passes_over_layout(const Advice& advice) {
+  const auto lacks_only_layout = [&](const BoardOption& one) { return !layout_departure_said(*one.candidate, advice.needs).empty(); };
+  return !advice.alternatives.empty() && std::ranges::any_of(board_options(advice), lacks_only_layout);
+}
+
 }  // namespace
 
 std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice) {
@@ -95,10 +101,10 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
 std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
-  std::string words = has_totals(advice) ? "It has the lowest yearly total (within 1 %) of the designs that meet every requirement"
-                      : advice.is_simplest
-                          ? "It is the simplest design that costs at most 3 % more than the cheapest one we found for your requirements"
-                          : "It is the cheapest design we found that meets every requirement";
+  std::string words = passes_over_layout(advice) ? "Among the designs with the recommended 3 zones, it " : "It ";
+  words += has_totals(advice)   ? "has the lowest yearly total (within 1 %) of the designs that meet every requirement"
+           : advice.is_simplest ? "is the simplest design that costs at most 3 % more than the cheapest one we found for your requirements"
+                                : "is the cheapest design we found that meets every requirement";
   if (!needs.start && !needs.allows_more_regions()) words += " in one region";
   if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
     words += std::string(" with ") + storage_called(advice.choice->design.installation->storage.value());

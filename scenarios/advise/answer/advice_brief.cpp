@@ -56,7 +56,7 @@ AnswerLine assumed_line(const Advice& advice, analysis::ClusterFigures figures) 
   AnswerLine line = analysis::assumptions_line(figures, advice.report.subject, analysis::ScoreDetail::brief);
   const std::string of_figures = std::exchange(line.words, {});
   const auto add = [&](const std::string& sentence) { line.words += line.words.empty() ? sentence : ". " + analysis::capitalized(sentence); };
-  if (!defaults.empty()) add("by default, the advice uses " + analysis::listed(defaults));
+  if (!defaults.empty()) add("unless you specify otherwise, nines assumes " + analysis::listed(defaults));
   if (!of_figures.empty()) add(of_figures);
   if (!advice.estimated_trips.empty()) add("the round-trip times are estimates");
   return line;

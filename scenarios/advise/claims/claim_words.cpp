@@ -68,7 +68,7 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
     case load_limit:
     case reserve:
       return fmt::format(
-          "the normal load exceeds {}{} (at which point {})", grown_load_said(needs, claim.times),
+          "the normal load exceeds {}{}, at which point {}", grown_load_said(needs, claim.times),
           needs.peak_per_s ? " and its peaks " + load_amount(rounded_down(claim.times * needs.peak()), needs)
                            : "",
           shortage_said(claim, needs));

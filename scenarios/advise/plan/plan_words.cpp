@@ -71,7 +71,7 @@ std::string running_out_said(const PlannedYear& year_of_plan, const Advice& advi
   if (months > horizon_months) return "nothing runs out within ten years";
   const std::string step = step_after(year_of_plan, advice);
   return fmt::format("in {:.0f} months, {}{}", months, shortage_said(*limit, advice.needs),
-                     step.empty() ? ". Plan again before then" : ". Before then, upgrade to " + step);
+                     step.empty() ? ". Review the sizing before then" : ". Before then, upgrade to " + step);
 }
 
 }  // namespace
@@ -92,7 +92,7 @@ analysis::AnswerLine next_step_line(const Advice& advice) {
       return {"Next step", running_out_said(one, advice)};
   const auto limit = std::ranges::find(advice.claims, Claim::Kind::load_limit, &Claim::kind);
   if (limit == advice.claims.end()) return {};
-  return {"Next step", "plan again before " + claim_said(*limit, advice.needs)};
+  return {"Next step", "review the sizing before " + claim_said(*limit, advice.needs)};
 }
 
 analysis::AnswerLine yearly_bills_line(const Advice& advice) {

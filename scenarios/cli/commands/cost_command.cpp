@@ -76,7 +76,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   if (priced.replication_micros > 0 && !scenario.costs.traffic.log && std::any_of(scenario.clusters.begin(), scenario.clusters.end(), assumes_ratio))
     answer.lines.push_back({.figure = "Assumed", .words = "the compression ratio (set compressionRatio to use your own)"});
   if (const std::string dates = dates_for_readers(bill); dates_of_prices(bill)) {
-    std::string said = "the prices are " + dates;
+    std::string said = "the price lists date " + dates;
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
       said += ". " + std::to_string(old) + (old == 1 ? " source is" : " sources are") + " more than six months old";
     answer.lines.push_back({.figure = "Prices", .words = std::move(said)});

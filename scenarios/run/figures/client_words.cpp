@@ -15,10 +15,10 @@ namespace {
 struct Clauses {
   std::vector<std::string> verbs, others;
 
-  std::string said(const std::string& subject) const {
+  std::string said(const std::string& subject, const char* and_that) const {
     std::string words = verbs.empty() ? "" : subject + ' ' + analysis::listed(verbs);
     if (others.empty()) return words;
-    return words + (words.empty() ? "" : ", and ") + analysis::listed(others);
+    return words + (words.empty() ? "" : and_that) + analysis::listed(others);
   }
 };
 
@@ -28,7 +28,8 @@ class ClientParts {
   Clauses& of(bool is_given) { return is_given ? given_ : assumed_; }
 
   std::string said() const {
-    const std::string given = given_.said("your clients"), assumed = assumed_.said(given_.verbs.empty() ? "clients" : "they");
+    const std::string given = given_.said("your clients", ", and ");
+    const std::string assumed = assumed_.said(given_.verbs.empty() ? "clients" : "they", ". It also assumes that ");
     if (assumed.empty()) return analysis::plain(given);
     return analysis::plain((given.empty() ? "the model assumes that " : given + ". The model assumes that ") + assumed);
   }

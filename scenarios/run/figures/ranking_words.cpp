@@ -19,8 +19,8 @@ const char* verdict_word(const Ranking& ranking) {
 
 // The share is rounded down, so that it never reaches a limit that the ranking misses.
 std::string draws_said(const Ranking& ranking) {
-  if (ranking.wins == ranking.draws) return "all trials with plausible failure rates";
-  return fmt::format("{} % of trials with plausible failure rates", 100 * ranking.wins / ranking.draws);
+  if (ranking.wins == ranking.draws) return "every case";
+  return fmt::format("{} % of the cases", 100 * ranking.wins / ranking.draws);
 }
 
 std::string input_said(const Ranking::Decider& decider) {
@@ -37,9 +37,9 @@ std::string input_value(const Ranking::Decider& decider, double value) {
 
 std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   const Ranking& ranking = pair.ranking;
-  std::vector<std::string> sentences{fmt::format("The ranking is {}. The design '{}' has less downtime in {}.",
-                                                 ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking),
-                                                 analysis::plain(pair.winner), draws_said(ranking))};
+  std::vector<std::string> sentences{fmt::format(
+      "The ranking is {}. When the failure rates are varied within their plausible ranges, the design '{}' has less downtime in {}.",
+      ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking), analysis::plain(pair.winner), draws_said(ranking))};
   if (!ranking.decider) return sentences;
   const Ranking::Decider& decider = *ranking.decider;
   if (decider.of == DeciderOf::simulation_noise)
@@ -58,13 +58,15 @@ std::vector<std::string> ranking_sentences(const RankedPair& pair) {
 }
 
 std::string ranking_suffix(const Ranking& ranking) {
-  if (ranking.verdict() != Ranking::Verdict::open) return fmt::format(" (holds in {})", draws_said(ranking));
-  return fmt::format(" (uncertain: holds in {}{})", draws_said(ranking), ranking.decider ? ", and depends on " + input_said(*ranking.decider) : "");
+  if (ranking.verdict() != Ranking::Verdict::open) return fmt::format(" (holds in {} when the failure rates are varied)", draws_said(ranking));
+  return fmt::format(" (uncertain: holds in {} when the failure rates are varied{})", draws_said(ranking),
+                     ranking.decider ? ", and depends on " + input_said(*ranking.decider) : "");
 }
 
 std::string gain_certainty_said(const Ranking& ranking) {
-  if (ranking.verdict() != Ranking::Verdict::open) return "It reduces the downtime in " + draws_said(ranking);
-  return "The gain is uncertain, because it appears in only " + draws_said(ranking) + (ranking.decider ? ". It depends on " + input_said(*ranking.decider) : "");
+  if (ranking.verdict() != Ranking::Verdict::open) return "When the failure rates are varied, the change helps in " + draws_said(ranking);
+  return "The benefit is uncertain. When the failure rates are varied, the change helps in only " + draws_said(ranking) +
+         (ranking.decider ? ". The outcome depends on " + input_said(*ranking.decider) : "");
 }
 
 analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs) {

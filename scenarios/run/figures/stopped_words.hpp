@@ -9,7 +9,7 @@
 
 namespace nines::scenarios {
 
-// "2 of 6 partitions stop; new instances go to the others". `when` follows the verb: " for 3 min".
+// "2 of 6 partitions stop, and new instances go to the others". `when` follows the verb: " for 3 min".
 std::string stopped_words(std::size_t stopped, std::size_t all, const analysis::ProductWords& words, workload::Routing routing, const std::string& when = {});
 
 }  // namespace nines::scenarios

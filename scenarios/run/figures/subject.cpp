@@ -124,7 +124,7 @@ Wording standby_said(const Scenario& scenario, const Cluster& cluster) {
   return analysis::plain(words) + as_hint("; to use it in outages too, set operations.standby.movesAfter");
 }
 
-// The largest items that the bill lacks: ", without secondary storage and licence".
+// The largest items that the bill lacks: ", excluding secondary storage and licence".
 std::string exclusions(const Scenario& scenario, const Priced& priced) {
   std::vector<std::string> items;
   const bool exports = std::any_of(scenario.clusters.begin(), scenario.clusters.end(),
@@ -132,7 +132,7 @@ std::string exclusions(const Scenario& scenario, const Priced& priced) {
   if (exports && std::find(priced.left_out.begin(), priced.left_out.end(), "secondary storage") != priced.left_out.end())
     items.emplace_back("secondary storage");
   if (!scenario.costs.licence) items.emplace_back("licence");
-  return (items.empty() ? "" : ", without " + analysis::listed(items)) + (priced.bill.gaps.empty() ? "" : "; " + no_price_for(priced.bill.gaps));
+  return (items.empty() ? "" : ", excluding " + analysis::listed(items)) + (priced.bill.gaps.empty() ? "" : "; " + no_price_for(priced.bill.gaps));
 }
 
 bool has_replicas_on_two_nodes(const services::Services& services) {
