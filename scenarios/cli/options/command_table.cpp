@@ -14,7 +14,8 @@ namespace {
 
 constexpr CommandText command_rows[] = {
     {Command::run, "run", "run FILE|NAME... [options]", "estimate the availability, throughput and cost of a scenario",
-     "Give several scenarios or a folder to evaluate them as a batch. To repeat an earlier run, give its .h5 result file.",
+     "A scenario describes a cluster, its load and your requirements. Give several scenarios, or a folder of them, to evaluate them as a batch. To "
+     "repeat an earlier run, give its .h5 result file.",
      "nines run camunda-three-zones --load 200/s --set replicas=5 -o answer.h5; nines run clusters/ etcd-five-nodes -o junit.xml -o all.h5", run_scenario},
     {Command::incident, "incident", "incident FILE|NAME [FILE|NAME] [options]", "simulate one failure under load, second by second",
      "It shows what clients experience when a broker, a zone or a region fails, and how the cluster recovers. Give two scenarios to "
@@ -24,11 +25,11 @@ constexpr CommandText command_rows[] = {
      "nines incident camunda-three-zones --length 15min --rate 200/s -o zone-dies.h5",
      incident},
     {Command::replay, "replay", "replay FILE [options]", "show one outage of a saved result, event by event",
-     "It can also write the outage as an animation for the browser.",
+     "The command can also write the outage as an animation for the browser.",
      "nines run camunda-three-zones -o answer.h5; nines replay answer.h5 --outage 17 -o outage.html", replay},
     {Command::explain, "explain", "explain FILE|NAME [options]", "show what causes the downtime and how to reduce it",
      "It also lists the single points of failure, and can draw the cluster as a diagram.", "nines explain camunda-three-zones", explain},
-    {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario", "It names the source of every price.",
+    {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario", "The bill names the source of every price.",
      "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
     {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]", "compare designs, or check a change in CI",
      "It compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, the command fails if the second scenario "
@@ -41,35 +42,38 @@ constexpr CommandText command_rows[] = {
      "--method adaptive -o sizes.h5",
      sweep},
     {Command::advise, "advise", "advise [FILE|NAME] [options]", "recommend the cheapest design that meets your requirements",
-     "It also explains the choice. Give the requirements as options or in FILE. To improve an existing design, give its scenario file.",
+     "The output also explains why nines chose that design. Give the requirements as options or in FILE. To improve an existing design, give its "
+     "scenario file.",
      "nines advise --region frankfurt --load 20,000/day --tasks 10 --budget 2500EUR", advise},
     {Command::report, "report", "report FILE|NAME... [options]", "write an HTML report that you can share",
      "FILE is a scenario or a saved result. Readers need only a browser.", "nines report camunda-three-zones -o answer.html", report},
     {Command::serve, "serve", "serve [FILE|NAME] [options]", "edit a design in the browser and see the results change",
-     "It starts a web server and prints the address of the page.", "nines serve; nines serve mine.yaml --port 8080", serve_page},
+     "The command starts a web server and prints the address of the page.", "nines serve; nines serve mine.yaml --port 8080", serve_page},
     {Command::merge, "merge", "merge FILE... [options]", "combine the shards of a sweep or a batch",
-     "FILE is the result file that you gave to each shard with -o. It can also be a journal folder, in which the shards record their progress.",
+     "FILE is the result file that you gave to each shard with -o. FILE can also be a journal, which is the folder in which the shards record their "
+     "progress.",
      "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge},
     {Command::submit, "submit", "submit FILE|NAME... -o RESULT [options]", "prepare a sweep or a batch for Slurm or Kubernetes",
      "It prints a Slurm script or a Kubernetes manifest that runs the work in shards.",
      "nines submit big.yaml -o big.h5 --engine slurm --shards 100 >big.sh && sh big.sh", submit},
     {Command::fuzz, "fuzz", "fuzz [options]", "search for bugs in the simulator's Raft implementation",
-     "It runs random clusters with random failures, and checks every event.", "nines fuzz --seconds 600 --jobs 8", fuzz},
+     "The command simulates randomly generated clusters with random failures, and checks every simulated event.", "nines fuzz --seconds 600 --jobs 8", fuzz},
     {Command::validate, "validate", "validate FILE|FOLDER|NAME... [options]", "check a scenario or another input file for errors",
-     "It also says what kind of file it found. With --explain, it prints every value in a scenario, and where that value comes from.",
+     "The command also reports what kind of input each file is. With --explain, it prints every value in a scenario, and where that value comes "
+     "from.",
      "nines validate my-cluster.yaml --explain", validate},
     {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices|clients] [options]", "list the built-in scenarios",
      "By default, it shows a few scenarios to start from. To see a complete list, name a category, such as 'scenarios' or 'profiles'.",
      "nines list profiles", list},
     {Command::init, "init", "init [FILE] [options]", "create a scenario file",
-     "If you give a region and a load, it sizes the cluster for you. Otherwise it writes an example scenario. To copy a built-in scenario or "
-     "catalogue, run 'nines init NAME -o FILE'.",
+     "If you give a region and a load, nines sizes the cluster for you. Otherwise it writes an example scenario. To copy a built-in scenario or a "
+     "catalogue (such as a list of failure rates or prices), run 'nines init NAME -o FILE'.",
      "nines init mine.yaml --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000", init},
     {Command::fit, "fit", "fit FILE [options]", "estimate failure rates and durations from an incident log",
      "The log can be CSV, JSON or the result of a Prometheus query. The output is YAML that you can append to a scenario.",
      "nines fit incidents.csv --elements 40 --window 2years >> my-cluster.yaml", fit},
     {Command::import, "import", "import FILE|helm|kubectl [FILE...] [options]", "create a scenario from the files of an existing cluster",
-     "It reads Helm values, Kubernetes manifests, the output of kubectl, Compose files and other configuration files.",
+     "The command reads Helm values, Kubernetes manifests, the output of kubectl, Compose files and other configuration files.",
      "nines import values.yaml --zones 3 -o mine.yaml; nines import rendered.yaml eksctl.yaml -o mine.yaml; nines import nodes.json pods.json -o "
      "mine.yaml",
      import_deployment},
@@ -79,7 +83,7 @@ constexpr CommandText command_rows[] = {
     {Command::completion, "completion", "completion bash|zsh|fish", "print a shell completion script",
      "The script completes commands, options and built-in names.", "source <(nines completion bash)", completion},
     {Command::manual, "manual", "manual [COMMAND]", "print a man page",
-     "Name a command to print its man page. Without a command, it prints the main page for nines.", "nines manual run | man -l -", manual},
+     "Name a command to print its man page. If you name no command, nines prints its main man page.", "nines manual run | man -l -", manual},
     {Command::version, "version", "version [options]", "print the version", "", "nines version", version},
     {Command::help, "help", "help [COMMAND|terms] [options]", "explain a command or a term",
      "Run 'nines help terms' to see a glossary of the terms that nines uses.", "nines help run", help}};

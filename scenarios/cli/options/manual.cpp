@@ -53,12 +53,12 @@ const char* meaning(Exit exit) {
     case Exit::usage: return "The command line is invalid.";
     case Exit::scenario_invalid: return "A scenario, or a file that it uses, is invalid.";
     case Exit::expectation_failed:
-      return "An expectation failed, which means that its whole 95 % confidence interval misses the limit. With --enforce, a design that cannot work "
-             "or is not supported also fails.";
+      return "A requirement under 'expect:' failed, which means that the whole 95 % confidence interval of its metric misses the required value. "
+             "With --enforce, a design that cannot work or is not supported also fails.";
     case Exit::comparison_regression: return "The second scenario is worse than the first (nines compare with --policy or --gate).";
     case Exit::interrupted: return "The command was interrupted, and printed the results so far.";
     case Exit::expectation_undecided:
-      return "The outcome is undecided, for example because the 95 % confidence interval of an expectation contains its limit.";
+      return "The outcome is undecided, for example because a limit under 'expect:' lies within the 95 % confidence interval of its metric.";
     case Exit::input_or_output: return "The input cannot be read, or the output cannot be written.";
   }
   return nullptr;
@@ -122,9 +122,9 @@ std::string manual_page() {
       "nines simulates a Raft-replicated cluster over thousands of years. Machines crash, zones fail, operators make mistakes, and every election "
       "runs message by message. Where possible, nines also computes the results analytically, and checks each method against the other.\n"
       ".PP\n"
-      "A scenario describes the cluster, its load, its failures and what you expect. It is a YAML file, or the name of a built-in one. Results go to "
-      "standard output, and progress and messages go to standard error. The same scenario and seed give the same output with any number of "
-      "threads.\n";
+      "A scenario describes the cluster, its load, its failures and what you expect. Give a scenario as a YAML file, or give the name of a built-in "
+      "scenario. Results go to standard output, and progress and messages go to standard error. The same scenario and seed give the same output with "
+      "any number of threads.\n";
   out += section("COMMANDS");
   for (const CommandText& text : commands()) out += entry(bold(text.name), roff(sentence(text.summary)));
   out += exit_status() + files() + environment();

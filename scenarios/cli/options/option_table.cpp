@@ -85,7 +85,8 @@ std::vector<Option> options_into(Arguments& a) {
        of_run | bit(Command::merge), texts(a.answer_paths), Option::in_output},
       {"out,o", "FILE",
        "Also write the result to FILE. Use .h5, .csv or .jsonl to save all designs. Use .html (with charts), .json, .md, .txt or .xml (JUnit) to "
-       "save the summary. You can repeat this option. The journal, which records the sweep's progress, is stored next to the first file",
+       "save the summary. You can repeat this option. nines records the sweep's progress in a journal, which it stores in the same directory as the "
+       "first output file",
        of_space, texts(a.answer_paths), Option::in_output},
       {"out,o", "FILE",
        "Also write the result to FILE. The extension must be .html (an animation), .h5, .json, .csv, .md or .txt. You can repeat this option",
@@ -108,29 +109,33 @@ std::vector<Option> options_into(Arguments& a) {
       {"out,o", "FILE.html", "Write the HTML report to this file (default: report.html)", bit(Command::report), text(a.out), Option::in_output},
       {"write", "FILE",
        "Extract the scenario from a saved .h5 result and write it to FILE, instead of creating an HTML report. If the result comes from 'nines "
-       "sweep' or 'nines advise', the best design is extracted",
+       "sweep' or 'nines advise', nines extracts the best design",
        bit(Command::report), text(a.write), Option::in_output},
       {"only", "POINT",
-       "Choose which design --write extracts. Give the design's number, or a varied setting as AXIS=VALUE. You can repeat this option",
+       "Choose which design --write extracts. Give the design's number, or the value of a setting that the sweep varies, such as 'members=5'. You "
+       "can repeat this option",
        bit(Command::report), texts(a.sweep.only), Option::in_output},
       {"format", "KIND",
        "Read a saved .h5 result and print its designs, instead of creating an HTML report. Choose 'csv' or 'jsonl' for all figures, or 'json' for "
-       "the verdicts and the comparison table (the board)",
+       "each design's verdict (overall result) and the table that compares the designs",
        bit(Command::report), choice(a.format, "csv jsonl json"), Option::in_output},
-      {"scorecard", "", "With '--format json', print each design's scorecard instead of the comparison table", bit(Command::report), flag(a.full), Option::in_output},
+      {"scorecard", "",
+       "With '--format json', print each design's scorecard instead of the comparison table. A scorecard lists the design's metrics, and what each "
+       "failure does to clients and data",
+       bit(Command::report), flag(a.full), Option::in_output},
       {"out,o", "FILE", "Write to FILE instead of standard output", of_import | of_init | bit(Command::schema), text(a.out), Option::in_output},
       {"cloud", "NAME", "The cloud provider: 'aws', 'azure', 'gcp' or 'hetzner' (default: inferred from the region)", of_needs,
        text(a.needs.cloud, "aws azure gcp hetzner"), shaping | Option::in_designs},
       {"region", "NAME", "The region or city in which the cluster runs, such as 'eu-central-1' or 'frankfurt'", of_needs, text(a.needs.region), requirement},
       {"regions", "NAME,...",
-       "Additional regions that a design may use. By default, other regions are considered only if a requirement calls for them", of_advise,
+       "Additional regions that a design may use. By default, nines considers other regions only if one of your requirements calls for them", of_advise,
        list(
            a.needs.regions, [](std::string_view name) { return !name.empty(); }, "names of regions or cities, such as eu-west-1,paris"),
        shaping | Option::in_designs},
       {"data-in", "AREA", "Keep all data and backups within this area. Give 'eu' or a country, such as 'germany'", of_advise, text(business.data_in), requirement},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s). A plain rate counts process instances for Camunda, and "
-       "log entries for other products",
+       "The load, such as 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s). If the rate does not say what it counts, nines reads "
+       "it as process instances for Camunda, and as log entries for other products",
        of_needs, stated_load(business.load), requirement},
       {"peak", "RATE", "The peak load that the cluster must sustain (default: 25% above --load)", of_needs, stated_load(business.peak), requirement},
       {"growth", "SHARE", "The yearly load growth, such as 40%. The recommendation then includes a three-year plan", of_advise,
@@ -138,38 +143,44 @@ std::vector<Option> options_into(Arguments& a) {
       {"busiest-day", "N", "The number of process instances on the busiest day, such as 150k", of_advise,
        count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
       {"busy-hours", "N",
-       "The number of hours per day during which process instances are started. When you size the whole installation, the default is 8", of_advise,
-       hours(business.busy_hours), requirement},
+       "The number of hours per day during which process instances are started. When you size the whole installation (see --whole), the default is "
+       "8 hours",
+       of_advise, hours(business.busy_hours), requirement},
       {"working-days", "N",
-       "The number of days per year on which process instances are started. When you size the whole installation, the default is 250", of_advise,
-       count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
+       "The number of days per year on which process instances are started. When you size the whole installation (see --whole), the default is 250 "
+       "days",
+       of_advise, count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
       {"tasks", "N",
        "The number of tasks per process instance (default: 1). If you are unsure, use 10. Count child process instances as part of --load", of_needs,
        count(business.tasks, 0, 10'000, "a number from 0 to 10,000"), requirement},
       {"bpmn", "FILE",
-       "Read the process from this BPMN file, and count its tasks and log records. If it calls other processes, repeat the option for each of their "
-       "files",
+       "Read the process from this BPMN file, and count its tasks and log records. If the process calls other processes, repeat the option for each "
+       "of their files",
        of_advise, texts(business.bpmn), requirement},
       {"process", "ID", "The main process in the BPMN files (default: the first process that is not called by another)", of_advise,
        text(business.process_name), requirement},
       {"branch", "ID=SHARE",
-       "The share of instances that follow a sequence flow or trigger a boundary event, such as 'rejected=5%'. You can repeat this option", of_advise,
-       texts(business.branches), requirement},
-      {"repeat", "ID=N", "The number of times that a multi-instance or loop activity runs. You can repeat this option", of_advise, texts(business.repeats), requirement},
+       "The share of process instances that follow the BPMN sequence flow, or trigger the boundary event, with this ID. For example, 'rejected=5%' "
+       "means that 5% of instances follow the flow 'rejected'. You can repeat this option",
+       of_advise, texts(business.branches), requirement},
+      {"repeat", "ID=N", "The number of times that the BPMN multi-instance or loop activity with this ID runs. You can repeat this option", of_advise,
+       texts(business.repeats), requirement},
       {"payload", "SIZE", "The total size of one process instance's variables, such as 11KB (default: 0.5KiB)", of_advise, payload(business.payload_bytes), requirement},
       {"duration", "TIME", "How long a process instance runs, such as 5days", of_advise,
        duration(business.runs_for, 1ms, century, "a duration such as 5days"), requirement},
-      {"running", "N", "The number of instances that run at the same time, such as 1M. Use it instead of --duration", of_advise,
+      {"running", "N", "The number of process instances that run at the same time, such as 1M. Use this option instead of --duration", of_advise,
        count(business.running, 1, 1e10, "a number of instances, such as 1M"), requirement},
       {"whole", "",
-       "Size the whole installation, not only the brokers. Any of --tasks, --bpmn, --retention, --optimize-retention, --storage, --hosting or --with "
-       "also turns this on",
+       "Size the whole installation, including components such as Elasticsearch and Keycloak, not only the brokers. Any of --tasks, --bpmn, "
+       "--retention, --optimize-retention, --storage, --hosting or --with also turns this on",
        of_advise, flag(business.whole), requirement},
       {"retention", "TIME", "How long process history is kept (default: 30days). For Kafka, NATS and Redpanda, this option sets the message retention",
        of_advise, duration(business.retention, 1min, century, "a duration such as 30days"), requirement},
       {"optimize-retention", "TIME", "How long Optimize keeps its history (default: the value of --retention, or 180days without that option)",
        of_advise, duration(business.optimize_retention, 1min, century, "a duration such as 180days"), requirement},
-      {"storage", "KIND", "The secondary storage: 'elasticsearch' (default), 'opensearch' or 'rdbms'. 'postgresql' is an alias for 'rdbms'",
+      {"storage", "KIND",
+       "The secondary storage, which is the database that Camunda exports to. Choose 'elasticsearch' (default), 'opensearch' or 'rdbms'. "
+       "'postgresql' is an alias for 'rdbms'",
        of_advise, storage_kind(business.storage), requirement},
       {"hosting", "KIND",
        "Choose 'own' to run the secondary storage yourself, or 'managed' to use a managed service. The default is 'managed' if the cloud offers such "
@@ -180,8 +191,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"latency", "TIME", "The maximum p99 latency of a process instance, such as 500ms. Time spent in job workers does not count", of_advise,
        duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
       {"currency", "CODE",
-       "The currency for the budget and all costs, such as EUR. By default, nines uses the currency that you give in the budget. If you give none, "
-       "it uses the currency of the downtime cost, or else that of the price list",
+       "The currency for the budget and all costs, such as EUR. By default, nines uses the currency that you give in the budget. If the budget "
+       "names no currency, nines uses the currency of --downtime-cost. If neither names one, it uses the currency of the price list",
        of_advise, text(business.currency, is_currency_code, "a currency such as EUR"), requirement},
       {"sites", "YAML", "Use your own data centres instead of a cloud. It is easier to describe them in a requirements file than with this option", of_advise,
        yaml(premises, read_sites, &Premises::sites_text, "up to three sites, such as '{berlin: {halls: 2}, hamburg: {}, leipzig: {small: true}}'"),
@@ -195,7 +206,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, disk_price(premises), shaping | Option::in_designs},
       {"uptime", "SHARE", "The required availability, such as 99.95%", of_needs,
        availability(a.needs.uptime, above_0, below_1, "a share of time below 100 %, such as 99.95%"), Option::recorded | Option::in_requirements},
-      {"promise", "SHARE", "The availability that the cluster must reach in 95 out of 100 months, such as 99.9%", of_advise,
+      {"promise", "SHARE", "The monthly availability target, such as 99.9%. The cluster must meet it in 95 out of 100 months", of_advise,
        availability(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
       {"budget", "AMOUNT", "The highest acceptable monthly cost, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
       {"downtime-cost", "AMOUNT",
@@ -208,13 +219,15 @@ std::vector<Option> options_into(Arguments& a) {
        flag(business.has_maintenance_window), requirement},
       {"zones", "N", "The minimum number of zones (default: 3)", of_needs, whole(a.needs.zones, 1, most_zones_of_a_region), Option::recorded | Option::in_requirements},
       {"rpo", "TIME",
-       "The RPO, such as 1h. It limits how much data may be lost when a zone or region is destroyed. Use 0s to allow no data loss. By default, daily "
-       "backups are enough",
+       "The RPO, such as 1h. It limits how much data may be lost when a zone or region is destroyed. Use 0s to allow no data loss. By default, "
+       "nines accepts the data loss that daily backups allow (24 hours)",
        of_advise, duration(a.needs.lost_data, 0s, century, "a duration such as 1h, or 0s"), shaping | Option::in_requirements, "max-loss"},
       {"rto", "TIME", "The RTO, such as 1h. It limits the mean time to recover after a zone or region is destroyed", of_advise,
        duration(a.needs.recovery, 0s, century, "a duration such as 1h"), Option::recorded | Option::in_requirements, "max-recovery"},
-      {"no-margin", "", "Drop the safety margin, and accept a design whose estimated throughput only just covers the load", of_advise,
-       flag(a.needs.no_margin), requirement},
+      {"no-margin", "",
+       "Drop the safety margin, and accept a design whose estimated throughput only just covers the load. By default, nines requires a design to "
+       "sustain the load even at the low end of its estimated throughput range",
+       of_advise, flag(a.needs.no_margin), requirement},
       {"platform", "NAME", "The platform: 'kubernetes' (default), 'openshift', 'vm' or 'bare-metal'. To compare several, separate them with commas",
        of_advise, platforms(a.needs), shaping | Option::in_designs},
       {"clients", "PLACE", "Where the clients run: 'inside' (default) or 'outside' the cluster's region", of_advise,
@@ -239,12 +252,16 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, text(a.space), Option::in_output},
       {"write", "FILE", "Write the recommended scenario to FILE (default: advice.yaml)", of_advise, text(a.write), Option::in_output},
       {"helm", "FILE",
-       "Also write values for Camunda's Helm chart (8.8 to 8.10) to FILE. A scenario file that reads these values is written to the same folder",
+       "Also write values for Camunda's Helm chart (8.8 to 8.10) to FILE. nines also writes a scenario file that reads these values, in the same "
+       "directory as FILE",
        of_needs | of_run | of_import, text(a.helm), Option::in_output},
-      {"helm", "FILE", "Write values for Camunda's Helm chart (8.8 to 8.10) to FILE. They describe the cheapest design that meets all expectations",
+      {"helm", "FILE",
+       "Write values for Camunda's Helm chart (8.8 to 8.10) to FILE. The values describe the cheapest design that meets all requirements under "
+       "'expect:'",
        of_sweep, text(a.helm), Option::in_output},
-      {"title", "TEXT", "The title of the decision paper. To write the paper, use '-o FILE.html' or '-o FILE.md'", of_advise | of_compare,
-       text(a.paper_title), Option::recorded | Option::in_output},
+      {"title", "TEXT",
+       "The title of the decision paper, a three-page report that recommends a design. To write the paper, use '-o FILE.html' or '-o FILE.md'",
+       of_advise | of_compare, text(a.paper_title), Option::recorded | Option::in_output},
       {"author", "NAME", "The author of the decision paper", of_advise | of_compare, text(a.paper_author), Option::recorded | Option::in_output},
       {"listen", "ADDRESS", "Listen on this IP address, such as 0.0.0.0 in a container. The default is 127.0.0.1, which only this machine can reach",
        of_serve, text(a.listen, is_listen_address, "an IP address such as 127.0.0.1 or 0.0.0.0")},
@@ -262,7 +279,7 @@ std::vector<Option> options_into(Arguments& a) {
        duration(a.incident.fault.lasts, 1ms, 120h, "a duration from 1ms to 5days"), Option::recorded},
       {"on", "PLACE",
        "Where the failure occurs, such as 'us-east-1/b', 'broker-1' or 'leader/zone'. To name two targets, separate them with a comma. By default, "
-       "the failure hits the leader, or the leader's node, zone or region",
+       "nines applies the failure to the leader, or to the leader's node, zone or region",
        of_incident, text(a.incident.fault.on), Option::recorded},
       {"incident", "NAME",
        "Simulate the incident that the scenario defines under this name (default: the first one). If the scenario defines no incidents, nines "
@@ -286,18 +303,19 @@ std::vector<Option> options_into(Arguments& a) {
       {"fault-at", "TIME", "When the failure began, counted from the first request (default: at the first failed or slow request)", of_incident,
        duration(a.observed.fault_at, 0s, 24h, "a duration such as 60s"), Option::in_logs},
       {"column", "WHAT=NAME",
-       "Map a field to a column of your log. WHAT is 'sent', 'latency', 'end', 'result' or 'client', and NAME is the column's name. You can repeat "
-       "this option",
+       "Tell nines which column of your log holds a field. WHAT is the field ('sent', 'latency', 'end', 'result' or 'client'), and NAME is the "
+       "column's name. You can repeat this option",
        of_incident, request_columns(a.fit.columns), Option::in_logs},
       {"success", "RESULT,...",
        "The values in the result column that count as success, such as '200,404' (default: 'ok', 'true', 200 to 399 and similar values)", of_incident,
        list(
            a.fit.columns.successes, [](std::string_view result) { return !result.empty(); }, "results such as 200,404"),
        Option::in_logs},
-      {"observed", "FILE", "Compare the forecast with a log of the cluster's real outages", of_run, text(a.observed.log), Option::in_logs},
-      {"shortest", "TIME", "The shortest outage that the log records (default: 1min)", of_run,
+      {"observed", "FILE", "Compare the predicted downtime with a log of the cluster's real outages", of_run, text(a.observed.log), Option::in_logs},
+      {"shortest", "TIME",
+       "The shortest outage that your log records (default: 1min). nines leaves shorter outages out of both the log and the prediction", of_run,
        duration(a.observed.shortest, 0s, 24h, "a duration such as 5min"), Option::in_logs},
-      {"against", "reference", "List only the differences from the reference architecture, with the downtime that each one causes",
+      {"against", "reference", "List only how the cluster differs from Camunda's reference architecture, and how much downtime each difference causes",
        bit(Command::explain), single_word(a.against_reference, "reference")},
       {"region", "NAME", "Move the cluster to another region or city, such as 'eu-central-1' or 'frankfurt'. The zones keep their names", of_changing,
        setting(a.settings, "region"), Option::in_scenario},
@@ -307,14 +325,15 @@ std::vector<Option> options_into(Arguments& a) {
        of_changing, setting(a.settings, "rtt"), Option::in_scenario},
       {"machine", "TYPE", "Run the brokers on another machine type, such as m7i.xlarge", of_changing, setting(a.settings, "machine"), Option::in_scenario},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. A plain rate counts process instances for Camunda, and log entries for other "
-       "products",
+       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. If the rate does not say what it counts, nines reads it as process instances "
+       "for Camunda, and as log entries for other products",
        of_changing, setting(a.settings, "load"), Option::in_scenario},
       {"tasks", "N", "The number of tasks per process instance", of_changing, setting(a.settings, "tasks"), Option::in_scenario},
       {"set", "PATH=VALUE",
        "Change any value of the scenario, such as 'cluster.state=4GiB'. PATH can also be a short name, as in 'members=5'. The short names are "
-       "'members', 'brokers', 'replicas', 'partitions', 'zones', 'regions' and 'election-timeout'. A short name also adjusts related values. Kafka's "
-       "own setting names work too, such as 'min.insync.replicas=2'. You can repeat this option",
+       "'members', 'brokers', 'replicas', 'partitions', 'zones', 'regions' and 'election-timeout'. If you use a short name, nines also adjusts the "
+       "values that depend on it, such as the number of nodes. Kafka's own setting names work too, such as 'min.insync.replicas=2'. You can repeat "
+       "this option",
        of_changing, pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
       {"method", "KIND",
        "Choose 'simulate' (default), 'exact', 'auto' or 'rare'. With 'exact', the result is computed analytically in about a second. With 'auto', "
@@ -335,7 +354,9 @@ std::vector<Option> options_into(Arguments& a) {
        "'tasks' or 'election-timeout'. It can also be a Kafka setting such as 'acks', or the path of a scenario key. Repeat the option to try all "
        "combinations",
        of_space, assignments(a.sweep.varied, "NAME=VALUE,VALUE, for example members=3,5"), Option::recorded, "axis"},
-      {"only", "POINT", "Evaluate only some of the designs. Give a design's number, or a varied setting as AXIS=VALUE. You can repeat this option",
+      {"only", "POINT",
+       "Evaluate only some of the designs. Give a design's number, or the value of a setting that the sweep varies, such as 'members=5'. You can "
+       "repeat this option",
        of_space, texts(a.sweep.only), Option::recorded},
       {"list", "", "Print the designs without evaluating them", of_sweep, flag(a.sweep.list)},
       {"dry-run", "", "Print the number of designs and the estimated run time, without running the sweep", of_sweep, flag(a.sweep.dry_run)},
@@ -344,8 +365,8 @@ std::vector<Option> options_into(Arguments& a) {
        "'nines merge'",
        of_sweep, parsed(a.sweep.shard, read_shard, "K/N, the K-th of N parts, such as 1/3")},
       {"shard", "K/N",
-       "Split a batch into N shards, and run only shard K (default: the shard assigned by Slurm, Kubernetes or AWS Batch). Combine the shards with "
-       "'nines merge'",
+       "Split a batch of scenarios into N shards, and run only shard K (default: the shard assigned by Slurm, Kubernetes or AWS Batch). Combine the "
+       "shards with 'nines merge'",
        of_run, parsed(a.sweep.shard, read_shard, "K/N, the K-th of N parts, such as 1/3"), Option::in_method},
       {"resume", "", "Resume a batch from its journal (the record of its progress), and evaluate only new and changed files", of_run,
        flag(a.sweep.resume), Option::in_method},
@@ -356,7 +377,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"storage-class", "NAME",
        "The storage class of a shared file system, which lets the pods run on several nodes. Without this option, all pods run on one node",
        of_submit, text(a.submit.storage_class)},
-      {"write", "FILE", "Pick the cheapest design that meets all expectations, and write it to FILE as a scenario", of_sweep, text(a.write), Option::in_output},
+      {"write", "FILE", "Pick the cheapest design that meets all requirements under 'expect:', and write it to FILE as a scenario", of_sweep,
+       text(a.write), Option::in_output},
       {"metrics", "METRIC,...", "Show these columns in the table. Each entry is a metric, such as 'failover.p99', or a whole section, such as 'load'", of_sweeps,
        list(
            a.sweep.metrics, [](std::string_view name) { return !name.empty(); }, "names of metrics with commas between them"),
@@ -366,57 +388,65 @@ std::vector<Option> options_into(Arguments& a) {
        "the order",
        of_sweeps, text(a.sweep.sort), Option::in_output},
       {"pass", "KIND",
-       "Choose when the sweep passes and exits with code 0. With 'all', every design must meet the expectations. With 'any', one design is enough. "
-       "The default is 'all' for a sweep that is defined in a file, and 'any' if you use only --vary",
+       "Choose when the sweep passes and exits with code 0. With 'all', every design must meet the requirements under 'expect:'. With 'any', one "
+       "design is enough. The default is 'all' for a sweep that is defined in a file, and 'any' if you use only --vary",
        of_sweeps | of_submit, choice(a.sweep.pass, "all any")},
       {"enforce", "",
-       "Base the exit code and the JUnit report on the overall verdict, not only on the expectations. The command then also exits with code 4 if a "
-       "design cannot work or is not supported",
+       "Base the exit code and the JUnit report on all of nines' checks, not only on the requirements under 'expect:'. The command then also exits "
+       "with code 4 if a design cannot work (for example, it is too small), or if the product does not support the design",
        of_run | of_sweeps | of_submit, flag(a.enforce)},
       {"resume", "", "Resume an earlier sweep from its journal (the record of its progress)", of_sweep, flag(a.sweep.resume)},
-      {"keep-journal", "", "Keep the journal after the result is written", of_sweep, flag(a.sweep.keep_journal)},
-      {"years", "N", "The number of years that each replication simulates", of_simulating | of_space, setting(a.settings, "simulation.years"), Option::in_method},
-      {"replications", "R", "The number of replications (independent simulation runs)", of_simulating | of_space,
-       setting(a.settings, "simulation.replications"), Option::in_method},
+      {"keep-journal", "", "Keep the journal (the record of the sweep's progress) after the result is written", of_sweep, flag(a.sweep.keep_journal)},
+      {"years", "N", "The number of simulated years in each simulation run", of_simulating | of_space, setting(a.settings, "simulation.years"), Option::in_method},
+      {"replications", "R", "The number of independent simulation runs. This option has nothing to do with data replication",
+       of_simulating | of_space, setting(a.settings, "simulation.replications"), Option::in_method},
       {"seed", "S", "The random seed, a whole number. The same seed gives the same result", of_answering | of_compare | of_incident | of_space,
        setting(a.settings, "simulation.seed"), Option::in_method},
       {"seed", "S", "The random seed, a whole number. The same seed gives the same result", of_fuzz, whole<std::uint64_t>(a.first_seed, 0, 1'000'000'000'000'000)},
-      {"fidelity", "KIND", "Choose 'sleep' (default) to skip idle periods, or 'full' to simulate every message. Both give the same result",
+      {"fidelity", "KIND",
+       "Choose 'sleep' (default) to let the simulation skip idle periods, or 'full' to simulate every message. Both give the same result",
        of_simulating | of_space, setting(a.settings, "simulation.fidelity", "sleep full"), Option::in_method},
       {"jobs,j", "N", "Use N threads (default: one per processor). This does not change the result", all_commands, whole(a.jobs, 1, 1024), Option::in_general},
       {"profile", "NAME", "Test only this product profile (default: all profiles, and random mixtures of their rules)", of_fuzz,
        text(a.profile, "@profiles")},
       {"max-time", "TIME",
-       "Stop after this time, such as 60s. Within this limit, the simulation keeps running until it is clear whether each expectation is met. In a "
-       "batch, the limit applies to each scenario",
+       "Stop after this time, such as 60s. Within this limit, the simulation keeps running until it is clear whether each requirement under "
+       "'expect:' is met. In a batch, the limit applies to each scenario",
        of_answering | of_compare | of_space, duration(a.max_time, 1ns, century, "a duration such as 60s or 10min"), Option::in_method},
-      {"relative-error", "SHARE", "Simulate until the relative error of the downtime is below this limit, such as 5%", of_run,
-       share(a.relative_error, 0.001, 1, "a share from 0.1% to 100%, for example 5%"), Option::recorded | Option::in_method},
+      {"relative-error", "SHARE",
+       "Simulate until the downtime estimate reaches this relative precision. For example, 5% means a confidence interval of plus or minus 5% of "
+       "the estimated downtime",
+       of_run, share(a.relative_error, 0.001, 1, "a share from 0.1% to 100%, for example 5%"), Option::recorded | Option::in_method},
       {"slo", "SHARE",
-       "The SLO that determines the error budget, such as 99.95%. The default is the scenario's target for 'uptime.all', or 99.9% if it sets no "
-       "target",
+       "The SLO that determines the error budget, such as 99.95%. The default is the scenario's availability target ('uptime.all'), or 99.9% if the "
+       "scenario sets no target",
        of_run, share(a.level, above_0, below_1, "a share of time between 0 and 100 %, for example 99.95%"), Option::recorded | Option::in_output},
-      {"uptime", "SHARE", "Add the expected cost of downtime at this availability, such as 99.95%. The scenario must set 'operations.downtimeCost'",
+      {"uptime", "SHARE",
+       "The availability to assume, such as 99.95%. nines adds the expected cost of the resulting downtime to the bill. The scenario must set "
+       "'operations.downtimeCost'",
        of_cost, share(a.uptime, 0, 1, "a share of time, for example 99.95%")},
       {"currency", "CODE", "Print costs in this currency, such as EUR", of_answering | of_compare | of_cost | of_space, currency(a.settings), Option::in_output},
       {"as-of", "DATE", "Warn about prices that are more than six months old on this date (default: today)", of_cost,
        parsed(a.as_of, cost::read_date, "a day such as 2026-07-20")},
-      {"only-replication", "K", "Run only replication K, counted from 0. Use it to reproduce a replication that failed", of_run,
-       whole<std::uint64_t>(a.only_replication, 0, 1'000'000'000'000), Option::recorded | Option::in_method},
+      {"only-replication", "K", "Perform only simulation run number K, counted from 0. Use this option to reproduce a simulation run that failed",
+       of_run, whole<std::uint64_t>(a.only_replication, 0, 1'000'000'000'000), Option::recorded | Option::in_method},
       {"elements", "N",
        "The number of monitored elements, such as nodes, including those that never failed. If the log does not name any elements, the default is 1",
        of_fit, whole<std::uint64_t>(a.fit.elements, 1, 1'000'000'000)},
-      {"window", "TIME", "The period that the log covers, such as 3years. You can omit this option if the log is the result of a Prometheus query",
+      {"window", "TIME",
+       "The length of time that your incident log covers, such as 3years. You can omit this option if the log is the result of a Prometheus query",
        of_fit | of_run, duration(a.fit.window, 1ns, century, "a duration such as 3years or 90days"), Option::in_logs},
       {"scope", "KIND",
        "The kind of element that fails in the log: 'broker', 'node', 'rack', 'zone', 'region' or 'cluster'. The default is 'node', or 'cluster' if "
        "the log records outages of a whole system",
        of_fit, text(a.fit.scope, "broker node rack zone region cluster")},
-      {"effect", "KIND", "The effect of a failure on an element (default: 'stop')", of_fit,
-       text(a.fit.effect, "stop planned-stop pause cut cut-out cut-one-way cut-clients replace corrupt hung-disk export-stop")},
+      {"effect", "KIND",
+       "What each failure in the log does to the element that it hits. The default is 'stop', in which the affected brokers crash and restart with "
+       "their data",
+       of_fit, text(a.fit.effect, "stop planned-stop pause cut cut-out cut-one-way cut-clients replace corrupt hung-disk export-stop")},
       {"column", "WHAT=NAME",
-       "Map a field to a column of your log. WHAT is 'start', 'end', 'duration', 'element' or 'cause', and NAME is the column's name. You can repeat "
-       "this option",
+       "Tell nines which column of your log holds a field. WHAT is the field ('start', 'end', 'duration', 'element' or 'cause'), and NAME is the "
+       "column's name. You can repeat this option",
        of_fit | of_run, columns(a.fit.columns), Option::in_logs},
       {"dates", "KIND",
        "How to read dates such as 03/04/2025: 'day-first', 'month-first' or 'year-first'. If the times in the log are plain numbers, give their "
@@ -432,11 +462,11 @@ std::vector<Option> options_into(Arguments& a) {
       {"gaps", "KIND", "How to treat missing Prometheus samples: as 'unknown' (default), 'down' or 'up'", of_fit | of_run,
        choice(a.fit.columns.gaps, "unknown down up"), Option::in_logs},
       {"update", "",
-       "Combine the log with the catalogue's failure rates, instead of estimating the rates from the log alone. Use this option if the log contains "
-       "few failures",
+       "Start from the failure rates in a catalogue (see --catalog) and adjust them to your log, instead of estimating the rates from the log "
+       "alone. Use this option if the log contains few failures",
        of_fit, flag(a.fit.update)},
-      {"catalog", "NAME", "The name or file of the failure catalogue to update (default: 'public-cloud')", of_fit, text(a.fit.catalog)},
-      {"open-until", "TIME", "The end time to assume for outages that have none in the log, such as 2025-12-31", of_fit | of_run,
+      {"catalog", "NAME", "The name or file of the catalogue of failure rates that --update starts from (default: 'public-cloud')", of_fit, text(a.fit.catalog)},
+      {"open-until", "TIME", "The end time to assume, such as 2025-12-31, if the log does not say when an outage ended", of_fit | of_run,
        text(a.fit.columns.open_until), Option::in_logs},
       {"time-format", "FORMAT",
        "The timestamp format, such as '%m/%d/%Y %H:%M'. By default, nines detects ISO 8601, common date formats and Unix time", of_fit | of_run,
@@ -447,19 +477,19 @@ std::vector<Option> options_into(Arguments& a) {
       {"values,f", "FILE", "A Helm values file, for 'nines import helm'. You can repeat this option, and later files override earlier ones",
        of_import, texts(a.import_options.values)},
       {"chart-version", "VERSION",
-       "The version of Camunda or of its Helm chart (default: the version in the files). If the files name no version, nines infers it from the "
-       "settings that they use, and usually assumes 8.9 or 8.7",
+       "The version of Camunda or of its Helm chart (default: the version in the imported files). If those files name no version, nines infers it "
+       "from the settings that they use, and usually assumes 8.9 or 8.7",
        of_import, text(a.import_options.settings.chart_version, "8.5 8.6 8.7 8.8 8.9 8.10")},
-      {"profile", "NAME", "Choose 'kafka-kraft-4' to import only Kafka's controllers (default: the profile is detected from the files)", of_import,
+      {"profile", "NAME", "Choose 'kafka-kraft-4' to import only Kafka's controllers (by default, nines detects the product from the imported files)", of_import,
        text(
            a.import_options.settings.profile,
            [](std::string_view name) { return name == kafka_partitions_profile || name == kafka_controllers_profile; },
            "kafka-4 or kafka-kraft-4; other profiles follow from the files")},
-      {"zones", "N", "The number of zones per region, if the files list no nodes (default: 3)", of_import,
+      {"zones", "N", "The number of zones per region, if the imported files list no nodes (default: 3)", of_import,
        whole(a.import_options.settings.zones, 1, most_zones_of_a_region)},
       {"nodes", "N",
-       "The total number of nodes for the brokers, across all zones. Use this option if the files list no nodes. On Kubernetes, the default is two "
-       "nodes per broker",
+       "The total number of nodes for the brokers, across all zones. Use this option if the imported files list no nodes. On Kubernetes, nines "
+       "assumes two nodes per broker by default",
        of_import, whole(a.import_options.settings.nodes, 1, 10'000)},
       {"machine", "TYPE", "The machine type of the nodes, such as m6i.xlarge", of_import,
        text(a.import_options.settings.machine, is_place_name, "a machine type such as m6i.xlarge")},
@@ -467,8 +497,8 @@ std::vector<Option> options_into(Arguments& a) {
        "The region or city in which the cluster runs, such as 'eu-central-1' or 'frankfurt'. For several regions, give one name for each", of_import,
        region_names(a.import_options.settings.regions)},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. A plain rate counts process instances for Camunda, and log entries for other "
-       "products",
+       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. If the rate does not say what it counts, nines reads it as process instances "
+       "for Camunda, and as log entries for other products",
        of_import, stated_load(a.import_options.load, 1'000'000)},
       {"tasks", "N", "The number of tasks per process instance (default: 1)", of_import,
        count(a.import_options.tasks, 0, 10'000, "a number from 0 to 10,000")},
@@ -476,15 +506,16 @@ std::vector<Option> options_into(Arguments& a) {
        text(a.base, is_revision, "a revision of git such as origin/main; it cannot begin with '-'"), Option::recorded},
       {"gate", "", "Exit with code 5 if the second scenario is worse than the first", of_compare, flag(a.gate), Option::recorded},
       {"policy", "NAME",
-       "Choose 'safety' to fail only if the change makes the installation less safe. Cost changes are reported, but do not cause a failure",
+       "Choose 'safety' to make the command fail only if the second scenario is less safe than the first. nines reports cost changes, but they do "
+       "not make the command fail",
        of_compare, gate_policy(a.gates, a.gate), Option::recorded},
       {"in-place", "",
        "Also check that a running cluster can be changed safely from the first scenario to the second. This check always runs if you combine "
        "--policy with --base",
        of_compare, flag(a.gates.is_in_place), Option::recorded},
       {"confirm", "STEP,...",
-       "Confirm that you have prepared for a risky step, such as 'fewer-brokers'. To confirm that you have reviewed a change, give 'change:NAME'. "
-       "You can repeat this option",
+       "Confirm that you have prepared for a risky step that nines would otherwise reject, such as 'fewer-brokers'. To confirm that you have "
+       "reviewed a change that nines cannot assess, give 'change:NAME' as shown in the output. You can repeat this option",
        of_compare, confirmed_steps(a.gates), Option::recorded},
       {"fail-on", "METRIC,...",
        "Choose what to check. Each item is a metric, a pattern such as 'capability.*.uptime', or one of the checks 'load', 'spot', 'disks', 'alarms' "
@@ -498,7 +529,8 @@ std::vector<Option> options_into(Arguments& a) {
        flag(a.enforce), Option::recorded},
       {"all-changes", "", "Treat every change that nines does not recognise as a possible risk, even if it is unrelated to data, quorum or capacity",
        of_compare, flag(a.gates.counts_all_changes), Option::recorded},
-      {"strict", "", "Exit with code 7 if a difference is uncertain or a metric cannot be compared", of_compare, flag(a.gates.strict), Option::recorded},
+      {"strict", "", "Exit with code 7 if a difference between the scenarios is statistically uncertain, or if a metric cannot be compared",
+       of_compare, flag(a.gates.strict), Option::recorded},
       {"full", "", "Print every row of the table, followed by all details", of_sweeps, flag(a.full), Option::in_output},
       {"full", "", "Also print all figures, each with its confidence interval and the method that produced it", of_showing & ~of_sweeps, flag(a.full), Option::in_output},
       {"full", "", "Also list the other scenarios, the sweeps and all catalogues", bit(Command::list), flag(a.full), Option::in_output},
