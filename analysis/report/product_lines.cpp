@@ -98,7 +98,8 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   if (!figures.cluster.in_sync) return line;
   const InSyncFacts& facts = *figures.cluster.in_sync;
   line.words = std::string(facts.waits_for_all ? "a crash of any replica" : "a leader's crash") + " stalls writes for " + time_said(facts.stall_s) +
-               ". Producers retry for " + exact_time_said(facts.deadline_s) + (facts.deadline_s > facts.stall_s ? ", so they see a delay but no error" : "");
+               ". Producers retry for up to " + exact_time_said(facts.deadline_s) +
+               (facts.deadline_s > facts.stall_s ? ", so they see a delay but no error" : "");
   constexpr double buffer_bytes = 32 * 0x1p20;  // Kafka's ProducerConfig, buffer.memory.
   if (figures.cluster.demand_per_s * figures.cluster.command_bytes * facts.stall_s > buffer_bytes)
     line.words +=

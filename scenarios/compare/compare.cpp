@@ -371,7 +371,8 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
   if (base.scenario == nullptr || head.scenario == nullptr) return;
   const std::vector<std::string> subjects = subjects_of(changed_settings(*base.scenario, *head.scenario));
   if (subjects.size() > 1)
-    answer.sentences.push_back("They differ in " + analysis::listed(subjects) + ". The result shows the combined effect of these changes.");
+    answer.sentences.push_back("The two designs differ in " + analysis::listed(subjects) +
+                               ". The result shows the combined effect of these differences.");
 }
 
 // Says on which terms the totals rest, and when the choice changes.

@@ -155,8 +155,7 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
                                                                (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
     if (&one == best || (best != nullptr && best->is_protection && i == 1 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
-  if (share_certainty)
-    lines.push_back({"Confidence", "each of these changes still helps when the failure rates are varied within their plausible ranges"});
+  if (share_certainty) lines.push_back({"Confidence", "in a sensitivity analysis of the failure rates, each of these changes helps in every trial"});
 }
 
 // A practice is no setting, so it has no line to write. It is named if no change is listed, or if it saves more than any.

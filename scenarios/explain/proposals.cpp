@@ -133,7 +133,7 @@ class Changes {
     for (const NodePool* pool : pools_)
       if (pool->disk.size_bytes > 0 && static_cast<double>(pool->disk.size_bytes) < gib * 0x1p30)
         settings.push_back({.path = "topology.nodePools." + pool->name + ".disk.size", .value = fmt::format("{:.0f}Gi", gib)});
-    add(fmt::format("use disks of {:.0f} GiB, enough for {} without exports", gib, analysis::time_said(seconds(disks->lasts))), std::move(settings));
+    add(fmt::format("use disks of {:.0f} GiB, which last {} if the exporters stop", gib, analysis::time_said(seconds(disks->lasts))), std::move(settings));
   }
 
   void add_copies() {

@@ -64,7 +64,7 @@ std::string start_words(const PlayedStart& one) {
     if (time >= least_told_step) steps += (steps.empty() ? " (" : ", ") + analysis::time_said(seconds(time)) + what;
   };
   add(start.sealed, " until operators have unsealed it (assumed)");
-  add(start.open, one.scans ? " to scan the log" : " to open the state");
+  add(start.open, one.scans ? " to scan the log" : " to load the state");
   if (start.replay > start.catch_up)
     add(start.replay, " to replay the log");
   else

@@ -25,7 +25,7 @@ std::vector<PlayedStart> played_starts(const Played& played, Duration least);
 // that starts, or only one that needs a snapshot. The leader may also delete its log faster than a follower receives a snapshot.
 void block_hopeless_starts(const Cluster& cluster, Played& played);
 
-// "70 s from 4:50 on: 32 s to open the state, 38 s to replay the log", or "forever from 4:50 on, because ..."
+// "70 s from 4:50 on: 32 s to load the state, 38 s to replay the log", or "forever from 4:50 on, because ..."
 std::string start_words(const PlayedStart& one);
 
 // One sentence for each start of a second or more, in order of time. Only the first few are described.

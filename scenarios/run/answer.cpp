@@ -134,7 +134,7 @@ Answer answer(const Question& question) {
 
   bool again = false;
   for (;;) {
-    const TimedStep timed(question, "simulating the replications");
+    const TimedStep timed(question, "running the simulations");
     work.first = question.first + merged;
     work.replications = wanted - merged;
     Done step = replicate(simulate, merge, work);

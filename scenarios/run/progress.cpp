@@ -56,7 +56,7 @@ struct RunningStep {
   std::uint64_t done = 0, of = 0;
 };
 
-// Returns "trying changes, 3 of 8: simulating the replications, 40 of 100".
+// Returns "trying changes, 3 of 8: running the simulations, 40 of 100".
 std::string running_steps_said(const std::vector<RunningStep>& steps) {
   std::string text;
   for (const RunningStep& step : steps) {
@@ -99,7 +99,7 @@ void show_fallback(ProgressLine::Kind kind, const std::future<void>& ended) {
     if (now - std::max(appended, line.last_output) < (line.has_shown_progress ? silence : first_silence)) continue;
     line.has_shown_progress = true;
     const std::string step = running_steps_said(line.steps);
-    print_progress(kind, stderr, "  " + step + ", " + analysis::human_time(seconds(now - start), 2), line.columns);
+    print_progress(kind, stderr, "  " + step + ", " + analysis::human_time(seconds(now - start), 2) + " elapsed", line.columns);
     if (!is_rewritten) appended = now;
   }
 }
@@ -120,14 +120,14 @@ std::string headline_of(const analysis::Metric& uptime, Detail detail) {
 }  // namespace
 
 std::string progress_line(const Progress& progress) {
-  std::string line = "  " + std::to_string(progress.merged) + " of " + std::to_string(progress.of) + " replications";
+  std::string line = "  " + std::to_string(progress.merged) + " of " + std::to_string(progress.of) + " simulation runs";
   if (progress.merged > 0 && !progress.headline.name.empty()) {
     const analysis::Cells cells = analysis::cells(progress.headline);
     line += ", " + progress.headline.name + ' ' + cells.value;
     if (!cells.range.empty()) line += " (" + cells.range + ')';
   }
-  line += ", " + analysis::human_time(progress.elapsed.count(), 2);
-  if (progress.left.count() > 0) line += ", about " + analysis::human_time(progress.left.count(), 2) + " left";
+  line += ", " + analysis::human_time(progress.elapsed.count(), 2) + " elapsed";
+  if (progress.left.count() > 0) line += ", about " + analysis::human_time(std::max(progress.left.count(), 1.0), 2) + " left";
   return line;
 }
 
@@ -136,7 +136,7 @@ std::string progress_line(const Progress& progress, std::size_t columns) {
   const std::string left = progress.left.count() > 0 ? ", " + analysis::human_time(progress.left.count(), 2) + " left" : "";
   std::string line;
   for (const Detail detail : {Detail::interval, Detail::value}) {
-    for (const char* unit : {" replications", ""}) {
+    for (const char* unit : {" runs", ""}) {
       line = "  ";
       line.append(headline_of(progress.answer, detail)).append(count).append(unit).append(left);
       if (analysis::width(line) <= columns) return line;

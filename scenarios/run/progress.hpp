@@ -16,9 +16,9 @@
 
 namespace nines::scenarios {
 
-// Returns "  412 of 1000 replications, uptime.all 99.9961 % (99.9950 to 99.9970 %), 3.1 s, about 4.4 s left".
+// Returns "  412 of 1000 simulation runs, uptime.all 99.9961 % (99.9950 to 99.9970 %), 3.1 s elapsed, about 4.4 s left".
 std::string progress_line(const Progress& progress);
-// Returns "  99.9961 % available (99.9950 to 99.9970 %), 412 of 1000 replications, 4.4 s left". Omits details if the line is wider than `columns`.
+// Returns "  99.9961 % available (99.9950 to 99.9970 %), 412 of 1000 runs, 4.4 s left". Omits details if the line is wider than `columns`.
 std::string progress_line(const Progress& progress, std::size_t columns);
 
 class ProgressLine {

@@ -48,6 +48,18 @@ std::optional<std::pair<double, double>> quorum_losses_apart(const Design& from,
   return told_apart(from, to, named::quorum_infrastructure, {0.1, 0});
 }
 
+// Both throughputs in the unit that the board shows. Absent if the designs count different things, such as
+// process instances and puts.
+std::optional<std::pair<double, double>> comparable_throughputs(const Design& from, const Design& to) {
+  const auto was = from.value(named::throughput_healthy), is = to.value(named::throughput_healthy);
+  if (!was || !is) return std::nullopt;
+  if (from.command_bytes > 0 && to.command_bytes > 0)
+    return std::pair(*was * from.command_bytes, *is * to.command_bytes);
+  if (from.command_bytes > 0 || to.command_bytes > 0) return std::nullopt;
+  if (!from.commands.empty() && !to.commands.empty() && from.commands != to.commands) return std::nullopt;
+  return std::pair(*was, *is);
+}
+
 constexpr Margin throughput_matters{0.05, 0};
 
 class Changes {
@@ -161,13 +173,15 @@ class Changes {
   }
 
   void add_throughput() {
-    const auto was = from_.value(named::throughput_healthy), is = to_.value(named::throughput_healthy);
-    if (!was || !is || *was <= 0 || !throughput_matters.is_exceeded(*was, *is)) return;
-    const double ratio = *is / *was;
+    const auto throughputs = comparable_throughputs(from_, to_);
+    if (!throughputs) return;
+    const auto [was, is] = *throughputs;
+    if (was <= 0 || !throughput_matters.is_exceeded(was, is)) return;
+    const double ratio = is / was;
     const std::string by =
-        ratio >= 3 ? said(ratio) + " times the"
+        ratio >= 3 ? said(ratio) + " times as much"
                    : fmt::format("{:.0f} % {}", 100 * std::fabs(ratio - 1), ratio > 1 ? "more" : "less");
-    all_.push_back({ratio > 1, log_ratio(*was, *is), "sustains " + by + " load"});
+    all_.push_back({ratio > 1, log_ratio(was, is), "sustains " + by + " load"});
   }
 
   void add_time(const char* metric, const char* verb, Margin margin) {
@@ -263,10 +277,12 @@ Difference quorum_difference(const Design& from, const Design& to) {
 }
 
 Difference throughput_difference(const Design& from, const Design& to) {
-  const auto was = from.value(named::throughput_healthy), is = to.value(named::throughput_healthy);
-  if (!was || !is || !throughput_matters.is_exceeded(*was, *is))
-    return no_difference(from, to, named::throughput_healthy);
-  return {"was " + carried_said(*was, from.command_bytes), *is > *was};
+  const auto throughputs = comparable_throughputs(from, to);
+  if (!throughputs) return {};
+  const auto [was, is] = *throughputs;
+  if (!throughput_matters.is_exceeded(was, is)) return no_difference(from, to, named::throughput_healthy);
+  const double was_per_s = from.value(named::throughput_healthy).value_or(0);
+  return {"was " + carried_said(was_per_s, from.command_bytes), is > was};
 }
 
 }  // namespace

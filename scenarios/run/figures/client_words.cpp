@@ -44,7 +44,8 @@ void add_via_parts(const ClientChoice& choice, ClientParts& all, ClientParts& fe
   using enum clients::Via::Kind;
   const clients::Via& via = choice.via;
   if (via.kind == direct) return;
-  const char* kind = via.kind == proxy ? "connect through a proxy" : via.kind == global ? "connect through Services" : "connect through a Service";
+  const char* by_service = via.kind == global ? "connect through Kubernetes Services" : "connect through a Kubernetes Service";
+  const char* kind = via.kind == proxy ? "connect through a proxy" : by_service;
   for (ClientParts* parts : {&all, &few}) parts->of(choice.is_via_given).verbs.emplace_back(kind);
   all.of(choice.is_removal_given).others.push_back("a dead server is removed after " + client_time_said(via.removes_after));
   if (via.closes_connections) all.of(true).others.emplace_back("the connections to a removed server are closed");

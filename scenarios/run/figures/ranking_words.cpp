@@ -19,8 +19,8 @@ const char* verdict_word(const Ranking& ranking) {
 
 // The share is rounded down, so that it never reaches a limit that the ranking misses.
 std::string draws_said(const Ranking& ranking) {
-  if (ranking.wins == ranking.draws) return "every case";
-  return fmt::format("{} % of the cases", 100 * ranking.wins / ranking.draws);
+  if (ranking.wins == ranking.draws) return "every trial";
+  return fmt::format("{} % of the trials", 100 * ranking.wins / ranking.draws);
 }
 
 std::string input_said(const Ranking::Decider& decider) {
@@ -38,12 +38,12 @@ std::string input_value(const Ranking::Decider& decider, double value) {
 std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   const Ranking& ranking = pair.ranking;
   std::vector<std::string> sentences{fmt::format(
-      "The ranking is {}. When the failure rates are varied within their plausible ranges, the design '{}' has less downtime in {}.",
+      "The ranking is {}. In a sensitivity analysis of the failure rates, the design '{}' has less downtime in {}.",
       ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking), analysis::plain(pair.winner), draws_said(ranking))};
   if (!ranking.decider) return sentences;
   const Ranking::Decider& decider = *ranking.decider;
   if (decider.of == DeciderOf::simulation_noise)
-    sentences.emplace_back("The difference is within the simulation noise. More replications may settle it.");
+    sentences.emplace_back("The difference is within the simulation noise. More simulation runs may settle it.");
   else if (decider.turns_at)
     sentences.push_back(fmt::format("The ranking depends on {}, assumed to be {}. If it is {} {}, the design '{}' has less downtime.",
                                     input_said(decider), input_value(decider, decider.base), *decider.turns_at < decider.base ? "below" : "above",
@@ -58,14 +58,15 @@ std::vector<std::string> ranking_sentences(const RankedPair& pair) {
 }
 
 std::string ranking_suffix(const Ranking& ranking) {
-  if (ranking.verdict() != Ranking::Verdict::open) return fmt::format(" (holds in {} when the failure rates are varied)", draws_said(ranking));
-  return fmt::format(" (uncertain: holds in {} when the failure rates are varied{})", draws_said(ranking),
+  if (ranking.verdict() != Ranking::Verdict::open) return fmt::format(" (holds in {} of a sensitivity analysis)", draws_said(ranking));
+  return fmt::format(" (uncertain: holds in {} of a sensitivity analysis{})", draws_said(ranking),
                      ranking.decider ? ", and depends on " + input_said(*ranking.decider) : "");
 }
 
 std::string gain_certainty_said(const Ranking& ranking) {
-  if (ranking.verdict() != Ranking::Verdict::open) return "When the failure rates are varied, the change helps in " + draws_said(ranking);
-  return "The benefit is uncertain. When the failure rates are varied, the change helps in only " + draws_said(ranking) +
+  if (ranking.verdict() != Ranking::Verdict::open)
+    return "In a sensitivity analysis of the failure rates, the change helps in " + draws_said(ranking);
+  return "The benefit is uncertain. In a sensitivity analysis of the failure rates, the change helps in only " + draws_said(ranking) +
          (ranking.decider ? ". The outcome depends on " + input_said(*ranking.decider) : "");
 }
 

@@ -119,6 +119,25 @@ TEST(Differences, CallNoFigureBetterThatCannotBeToldApart) {
   EXPECT_EQ(board::trade_said(one, other), "It sustains 50 % more load. Its downtime is about the same.");
 }
 
+TEST(Differences, DoNotComparePutsWithProcessInstances) {
+  board::Design one = Sample{.name = "one", .throughput = 200}.design();
+  board::Design other = Sample{.name = "other", .throughput = 20000}.design();
+  one.commands = other.commands = "process instances";
+  EXPECT_THAT(board::trade_said(one, other), HasSubstr("It sustains 100 times as much load."));
+  other.commands = "puts";
+  EXPECT_THAT(board::trade_said(one, other), testing::Not(HasSubstr("load")));
+  EXPECT_EQ(board::differences_of(one, other)[board::throughput_column].is_better, std::nullopt);
+}
+
+TEST(Differences, CompareMessagesOfDifferentSizesByTheirBytes) {
+  board::Design small = Sample{.name = "small", .throughput = 2000}.design();
+  board::Design large = Sample{.name = "large", .throughput = 300}.design();
+  small.command_bytes = 1000;
+  large.command_bytes = 10000;
+  EXPECT_THAT(board::trade_said(small, large), HasSubstr("It sustains 50 % more load."));
+  EXPECT_EQ(board::differences_of(small, large)[board::throughput_column].is_better, true);
+}
+
 TEST(Differences, AreMirroredInTheOtherDirection) {
   std::mt19937_64 random(5);
   const std::vector<Sample> samples = drawn_samples(random);
@@ -152,7 +171,7 @@ TEST(Board, RecommendsADesignThatSurvivesAZone) {
 
 TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
   const auto effect = [](const Sample& dearer) { return board_of({{.name = "base", .error = 10}, dearer}).rows[1].step.value().effect; };
-  EXPECT_EQ(effect({.name = "noisy", .cost = 200, .minutes = 45, .error = 10}), "It has no measurable gain.");
+  EXPECT_EQ(effect({.name = "noisy", .cost = 200, .minutes = 45, .error = 10}), "It brings no measurable improvement.");
   EXPECT_EQ(effect({.name = "slow", .cost = 200, .minutes = 30, .throughput = 150}),
             "It saves 30 min of downtime a year, but sustains 25 % less load.");
 }
@@ -168,8 +187,9 @@ TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(alike.notes.front(),
-              HasSubstr("20 min of each design's yearly downtime. They also cause 0.8 quorum losses per year, which the table leaves out"));
+  EXPECT_THAT(
+      alike.notes.front(),
+      HasSubstr("includes 20 min from operator errors and bugs. These faults also cause 0.8 quorum losses per year, which the table does not count"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

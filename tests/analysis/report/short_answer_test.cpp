@@ -61,7 +61,7 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "  Availability    99.986 %: 74 min of downtime a year (range 45 min to 202 min)\n"
             "  Requests        99.984 % succeed at the first attempt\n"
             "  Latency (p99)   80 ms\n"
-            "  Quorum loss     0.88 per year, 46 min on average\n"
+            "  Quorum loss     0.88 per year, lasting 46 min on average\n"
             "  Tolerates       1 failed broker\n"
             "  Throughput      292 instances/s, 174 after a zone fails; 100 needed\n"
             "  Without a zone  174 instances/s\n"

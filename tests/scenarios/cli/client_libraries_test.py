@@ -91,7 +91,7 @@ class ClientLibraries(unittest.TestCase):
     def test_the_answer_names_the_library_and_what_is_assumed(self):
         self.write("camunda-8.9")
         said = self.text("run c.yaml --method exact")
-        self.assertIn("Clients the model assumes that clients use the Java client (REST) and connect through a Service", said)
+        self.assertIn("Clients the model assumes that clients use the Java client (REST) and connect through a Kubernetes Service", said)
         self.assertRegex(said, r"After the loss of a node, \d+ % of job workers stall for 2\.\d min")
         self.write("nats-2.14", "library: nats-go")
         self.assertIn("Clients your clients use nats.go. The model assumes that they stop reconnecting after 2.1 min, and PingInterval is 2 min",

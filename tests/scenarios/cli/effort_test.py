@@ -73,7 +73,7 @@ class Effort(unittest.TestCase):
         gate = f"compare k.yaml worse.yaml --gate --verbose --fail-on {DOWNTIME} --tolerance {DOWNTIME}="
         for tolerance, codes, simulations in ("10%", (5,), 2), ("300%", (0,), 2), ("100%", (0, 5), 4):
             log = self.call(gate + tolerance, codes).stderr
-            self.assertEqual(log.count("simulating the replications took"), simulations, tolerance)
+            self.assertEqual(log.count("running the simulations took"), simulations, tolerance)
 
 
 if __name__ == "__main__":

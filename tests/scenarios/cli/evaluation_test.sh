@@ -40,7 +40,7 @@ says err "debug: small: method simulate"
 
 expect 0 "the log" "$NINES" explain small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'
 grep -q "method simulate, because .*script" err || fail "the log does not say why it simulates"
-grep -q "simulating the replications took [0-9.]* s" err || fail "the log has no times"
+grep -q "running the simulations took [0-9.]* s" err || fail "the log has no times"
 ! grep -q debug out || fail "the log is on standard output"
 
 expect 0 "nothing fails" "$NINES" explain camunda-three-zones --set catalogs.faults=none

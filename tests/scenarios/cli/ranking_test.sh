@@ -11,7 +11,7 @@ says_in_a_line "The ranking is certain. The design 'camunda-three-zones' has les
 
 expect 0 "explain" "$NINES" explain camunda-single-zone
 says_in_a_line "% of the downtime rests on estimated failure rates or durations, mainly those of major operator errors"
-says_in_a_line "reduces the downtime in all trials with plausible failure rates"
+says_in_a_line "helps in every trial"
 expect 0 "all of explain" "$NINES" explain camunda-single-zone --full
 says_in_a_line "Clients the figures are for clients inside the region"
 

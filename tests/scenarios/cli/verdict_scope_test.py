@@ -122,7 +122,7 @@ class Scope(unittest.TestCase):
         for line in ("run free.yaml", "run free.yaml free.yaml", "sweep free.yaml --vary zones=1,3", "compare free.yaml free.yaml"):
             for partitions in (1, 3):
                 said = self.nines(f"{line} --set replicas=1 --set partitions={partitions}" + EXACT)
-                self.assertEqual("mean partition" in said.lower(), partitions == 3, said)
+                self.assertEqual("individual partition" in said.lower(), partitions == 3, said)
 
     def test_what_was_asked_for_is_never_cut(self):
         options = EXACT + " --set operations.downtimeCost=20000USD/h --slo 90%"

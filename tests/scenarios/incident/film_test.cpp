@@ -50,7 +50,7 @@ TEST(Film, ShowsHowZeebeReplacesAPrimaryThatCrashed) {
                          "Broker 2 gets the first entry of term 2",
                          "first entry of term 2 is committed",
                          "Clients can use partition 1 again",
-                         "s to open the state",
+                         "s to load the state",
                          "Broker 0 runs again",
                          "Broker 0 has caught up"};
   Instant last = at(5s) - 1ns;

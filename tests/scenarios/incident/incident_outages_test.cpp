@@ -55,7 +55,7 @@ TEST(PartialOutage, NamesThePartitionsThatLoseTheirQuorumWithTheSecondFault) {
   const History h(ranges, "{length: 3min, script: [{at: 20s, fault: stop, on: broker-0}, {at: 1min, fault: stop, on: broker-1}]}");
   EXPECT_EQ(h.line("Outage"), "ranges 1 and 6 (of 6) stop for 2 min, starting at 1:00 and lasting to the end");
   EXPECT_EQ(h.line("Recovery"), "not back to normal by the end");
-  EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)), HasSubstr("At 0:20 broker cluster/0 crashes, for good."));
+  EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)), HasSubstr("At 0:20, broker cluster/0 crashes. The fault is permanent."));
 
   const analysis::Sheet outages = outage_sheet(h.played, ""), failures = failure_sheet(h.played, "");
   EXPECT_NEAR(outages.rows.at(0).at(2).value.value(), 120, 1e-6);
@@ -90,9 +90,10 @@ TEST(PartialOutage, NewInstancesGoToThePartitionsThatWork) {
 TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
   const History h(ranges + std::string(", raft: {hungDiskStopsHeartbeats: false}"),
                   "{length: 4min, script: [{at: 20s, fault: hung-disk, on: broker-1, for: 150s}]}");
-  EXPECT_THAT(h.line("Outage"),
-              ContainsRegex("^1[5-9] % of the writes fail for .*, and range 2 \\(of 6\\) is unresponsive, because a leader or its disk hangs$"));
-  EXPECT_THAT(h.line("Recovery"), ContainsRegex("^back to normal only .* the end of the fault$"));
+  EXPECT_THAT(
+      h.line("Outage"),
+      ContainsRegex("^1[5-9] % of the writes fail for .*, and range 2 \\(of 6\\) is unresponsive. This happens because a leader or its disk hangs$"));
+  EXPECT_THAT(h.line("Recovery"), ContainsRegex("^the cluster is back to normal after .* after the end of the fault$"));
   const Film film = film_of(h.scenario, h.played);
   EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(),
                           [](const Film::Event& event) { return event.text.starts_with("A leader or its disk hangs"); }));

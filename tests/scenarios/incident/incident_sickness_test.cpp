@@ -79,7 +79,7 @@ TEST(SickBroker, ASlowCpuCausesBackPressureButNoElection) {
   EXPECT_GT(h.between(10s, 50s).retried, 100U);
   EXPECT_NEAR(h.completed(60s, 100s), 1, 0.01);
   EXPECT_EQ(h.between(70s, 100s).retried, 0U);
-  EXPECT_THAT(h.line("Slow CPU"), HasSubstr("10 % of the CPU time is left (assumed). The server keeps leading 1 of 3"));
+  EXPECT_THAT(h.line("Slow CPU"), HasSubstr("10 % of the CPU time is left (assumed). The server stays the leader for 1 of 3"));
 }
 
 TEST(SickBroker, AQueueDrainsAtFullSpeedAfterASlowCpu) {

@@ -38,10 +38,10 @@ TEST(Progress, ALineSaysHowMuchHowSureAndHowLong) {
 }
 
 TEST(Progress, ANarrowTerminalHasTheHeadlineFirst) {
-  EXPECT_EQ(progress_line(at(3.1), 100), "  99.9960 % available (99.9950 to 99.9970 %), 412 of 1000 replications, 4.4 s left");
-  EXPECT_EQ(progress_line(at(3.1), 79), "  99.9960 % available (99.9950 to 99.9970 %), 412 of 1000, 4.4 s left");
-  EXPECT_EQ(progress_line(at(3.1), 68), "  about 99.9960 % available, 412 of 1000 replications, 4.4 s left");
-  EXPECT_EQ(progress_line(at(3.1), 60), "  about 99.9960 % available, 412 of 1000, 4.4 s left");
+  EXPECT_EQ(progress_line(at(3.1), 100), "  99.9960 % available (99.9950 to 99.9970 %), 412 of 1000 runs, 4.4 s left");
+  EXPECT_EQ(progress_line(at(3.1), 72), "  99.9960 % available (99.9950 to 99.9970 %), 412 of 1000, 4.4 s left");
+  EXPECT_EQ(progress_line(at(3.1), 68), "  about 99.9960 % available, 412 of 1000 runs, 4.4 s left");
+  EXPECT_EQ(progress_line(at(3.1), 55), "  about 99.9960 % available, 412 of 1000, 4.4 s left");
   EXPECT_EQ(progress_line(at(3.1), 28), "  about 99.9960 % available,");
 }
 
@@ -50,9 +50,9 @@ TEST(Progress, WithoutElectionsTheHeadlineIsAnUpperLimit) {
   begun.merged = 0;
   begun.left = {};
   begun.answer = {.name = "orders.uptime.all", .value = 0.99996, .low = {}, .high = 0.99996, .unit = "1", .method = "test"};
-  EXPECT_EQ(progress_line(begun, 79), "  orders at most 99.9960 % available, 0 of 1000 replications");
+  EXPECT_EQ(progress_line(begun, 79), "  orders at most 99.9960 % available, 0 of 1000 runs");
   begun.answer = {.name = "uptime.all", .value = {}, .low = {}, .high = {}, .unit = "1", .method = "nothing simulated"};
-  EXPECT_EQ(progress_line(begun, 79), "  0 of 1000 replications");
+  EXPECT_EQ(progress_line(begun, 79), "  0 of 1000 runs");
 }
 
 TEST(Progress, OnATerminalTheLineIsRewrittenAndWipedAtTheEnd) {

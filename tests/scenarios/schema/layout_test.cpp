@@ -27,9 +27,8 @@ std::string warnings_of(const Scenario& scenario) {
 
 TEST(Layout, ANumberOfBrokersThatFillsZonesUnevenlyIsWarnedOfWithTheNextOnesThatDoNot) {
   EXPECT_EQ(warnings_of(sized("camunda-two-regions", 8)),
-            "3 of 8 partitions stop if a single zone fails, because it holds too many of their replicas, although the cluster has enough zones; "
-            "write 'brokers: 6' or "
-            "'brokers: 10' ('nines explain' says what that saves)\n");
+            "3 of 8 partitions stop if a single zone fails, because too many of their replicas are in the same zone. "
+            "To fix this, write 'brokers: 6' or 'brokers: 10'\n");
   EXPECT_NE(warnings_of(sized("camunda-three-zones", 5)).find("write 'brokers: 3' or 'brokers: 6'"), std::string::npos);
   EXPECT_NE(warnings_of(sized("camunda-three-zones", 7)).find("write 'brokers: 6' or 'brokers: 9'"), std::string::npos);
   EXPECT_EQ(warnings_of(sized("camunda-two-regions", 6)), "");
