@@ -80,7 +80,8 @@ AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subjec
   std::vector<std::string> sentences, all;
   // The whole answer has a line of its own for this share.
   if (const Metric* assumed = figures.find(named::downtime_assumed); !says_all && assumed_said(assumed))
-    sentences.push_back(fixed(100 * assumed->value.value_or(0), 0) + " % of the downtime rests on estimated failure rates or durations");
+    sentences.push_back("about " + fixed(100 * assumed->value.value_or(0), 0) +
+                        " % of the downtime comes from faults with an assumed rate or duration");
   if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back(plain(subject.on_call) + " on-call staff");
   if (subject.clients != Subject::Clients::anywhere)
     all.push_back(std::string("clients ") + (subject.clients == Subject::Clients::inside ? "inside" : "outside") +
@@ -102,7 +103,7 @@ AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subjec
     estimated.emplace_back("the database's failover time");
   if (says_all && cluster.evidence && is_guessed(cluster.evidence->elections)) estimated.emplace_back("the election time");
   if (healthy != nullptr) {
-    if (cluster.evidence && is_guessed(cluster.evidence->capacity)) estimated.emplace_back("the throughput");
+    if (cluster.evidence && is_guessed(cluster.evidence->capacity)) estimated.emplace_back("the maximum throughput");
     const bool is_tight = healthy->value.value_or(0) < 2 * cluster.demand_per_s;
     if (const auto& limit = healthy->binding;
         (says_all || is_tight) && limit && limit->resource == workload::Resource::secondary_storage && !limit->place.empty())

@@ -247,11 +247,13 @@ AnswerLine site_loss_line(const ClusterFigures& figures) {
   const Subject::Cluster& cluster = figures.cluster;
   const bool is_zone = cluster.regions.size() == 1 && cluster.site != cluster.regions.front();
   const std::string lost = data_lost_with(cluster);
+  const std::string event = cluster.regions.size() > 1
+                                ? "the permanent loss of " + plain(cluster.site) + " happens "
+                                : std::string("the ") + (is_zone ? figures.places.zone : figures.places.region) + " is destroyed about ";
   return {.figure = is_zone                                                  ? "Zone lost"
                     : cluster.regions.size() > 1 && !cluster.is_part_of_site ? "Regions lost"
                                                                              : "Region lost",
-          .words = lost.empty() ? lost
-                                : (cluster.regions.size() > 1 ? "the permanent loss of " + plain(cluster.site) : "a permanent loss") + " happens " + lost};
+          .words = lost.empty() ? lost : event + lost};
 }
 
 std::string lost_work_said(double seconds) {
@@ -356,8 +358,8 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   const bool is_rough = assumed->high.value_or(1) - assumed->low.value_or(0) > wide;
   std::string words = (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
-  words += " rests on estimated failure rates or durations";
-  if (!assumed->detail.empty()) words += ", mainly for " + assumed->detail;
+  words += " comes from faults with an assumed rate or duration";
+  if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
   return worded_line("Assumed", words + as_hint(". Set your own rates under 'faults:', or estimate them from your outage logs with 'nines fit'"));
 }
 

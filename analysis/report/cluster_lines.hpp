@@ -47,7 +47,7 @@ bool says_what_zone_stops(const ClusterFigures& figures);           // Whether t
 AnswerLine zone_takes_line(const ClusterFigures& figures);
 AnswerLine region_takes_line(const ClusterFigures& figures);
 AnswerLine extrapolation_line(const ClusterFigures& figures);
-AnswerLine site_loss_line(const ClusterFigures& figures);  // "a permanent loss happens once in 500 years. All data is lost, ..."
+AnswerLine site_loss_line(const ClusterFigures& figures);  // "the region is destroyed about once in 500 years. All data is lost, ..."
 // "RTO 38 min and RPO 5 min if a region is destroyed; not covered: ...".
 AnswerLine recovery_line(const ClusterFigures& figures);
 AnswerLine retention_line(const ClusterFigures& figures);  // Whether the backups reach back before a mistake.

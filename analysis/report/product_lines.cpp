@@ -87,7 +87,7 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
       "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "most") + " replicas lose power";
   if (risk.per_year > 0) line.words += ". This happens about " + once_in(risk.per_year);
   const Wording remedy = wording_of(risk.remedy, risk.wording);
-  const char* const purpose = ". To prevent it, ";
+  const char* const purpose = ". To avoid this data loss, ";
   line.set_words(line.words + (remedy.fact.empty() ? as_hint(purpose) : purpose) + remedy);
   if (!risk.needs_all) line.mark = AnswerLine::Mark::bad;
   return line;

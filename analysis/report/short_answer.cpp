@@ -246,8 +246,8 @@ class Writer {
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
     const std::string function = function_called(name) + cluster, uptime = percent_up(*weakest->value);
-    answer_.lines.push_back({"Functions", number > 1 ? "the feature with the lowest availability is '" + function + "' (" + uptime + ')'
-                                                     : "the availability of '" + function + "' is " + uptime});
+    answer_.lines.push_back({"Features", number > 1 ? "the feature with the lowest availability is '" + function + "' (" + uptime + ')'
+                                                    : "the availability of '" + function + "' is " + uptime});
   }
 
   // The cluster whose downtime depends most on assumptions.

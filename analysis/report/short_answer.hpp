@@ -71,7 +71,7 @@ std::string data_lost_with(const Subject::Cluster& cluster);
 std::string availability_said(const Metric& up);  // "99.98 %" or "at least 99.98 %"
 // How uncertain a downtime is: " (range 45 to 202)". The metric must have a value.
 std::string ranges_said(const Metric& down);
-// "Assumed  62 % of the downtime rests on ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
+// "Assumed  62 % of the downtime comes from ...", from the metric downtime.assumed. Absent if that is null or below half a percent.
 std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string& cluster = {});
 void add_clients(const Subject& subject, ShortAnswer& answer);                               // Says where they are, if that makes a difference.
 std::string too_small(double carried_per_s, double needed_per_s, double command_bytes = 0);  // A cluster, for its load: a sentence.

@@ -53,14 +53,14 @@ const Measure* measure_of(const std::string& metric) {
                                                 {named::backup_interval, "a backup interval", "backups"},
                                                 {named::cost_month, "a monthly cost", "budget"},
                                                 {named::cost_total_year, "a yearly total", "total "},
-                                                {"loss.zone.seconds", "a client recovery time after a zone outage", "zone outage "},
+                                                {"loss.zone.seconds", "a client recovery time after a zone outage", "zone failover within "},
                                                 {"loss.zone_destroyed.seconds", "a client RTO for a zone", "clients' RTO "},
                                                 {"loss.region_destroyed.seconds", "a client RTO for a region", "clients' RTO "},
                                                 {"loss.zone_destroyed.worker_wait", "a job worker RTO for a zone", "workers' RTO "},
                                                 {"loss.region_destroyed.worker_wait", "a job worker RTO for a region", "workers' RTO "},
                                                 {named::throughput_healthy, "a throughput", "load"},
                                                 {named::latency_p99, "a p99 latency", "latency "},
-                                                {named::zones, "a number of zones", "zones"},
+                                                {named::zones, "a number of zones", "zone count"},
                                                 {named::regions_outside, "a number of regions abroad", "data residency"},
                                                 {named::recommended_size, "a share of the vendor's machine size", "machine size"}}};
   const auto found = std::find_if(all.begin(), all.end(), [&](const Measure& one) { return one.metric == metric; });

@@ -111,7 +111,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
   for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::whole)) answer.lines.push_back(std::move(line));
   for (AnswerLine& line : total_lines(advice)) answer.lines.push_back(std::move(line));
   answer.losses = analysis::loss_table({&own, 1}, analysis::ScoreDetail::whole);
-  if (const std::string words = choice_gives_up(advice); !words.empty()) answer.lines.push_back({gives_up_figure, "it is " + words});
+  if (const std::string words = choice_gives_up(advice); !words.empty()) answer.lines.push_back({gives_up_figure, "this design is " + words});
   answer.lines.push_back({"Target", uptime_words(advice)});
   const analysis::Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy != nullptr && healthy->band_low && *healthy->band_low < healthy->value)

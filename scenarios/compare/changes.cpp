@@ -158,7 +158,7 @@ std::vector<std::string> subjects_of(const std::vector<ChangedSetting>& changed)
   std::erase(subjects, number_of_machines);
   if (replicas != changed.end() && replicas->base == brokers->base && replicas->head == brokers->head) std::erase(subjects, number_of_replicas);
   if (std::erase(subjects, number_of_partitions) > 0)
-    std::replace(subjects.begin(), subjects.end(), std::string(number_of_brokers), std::string("the number of brokers and partitions"));
+    std::replace(subjects.begin(), subjects.end(), std::string(number_of_brokers), std::string("the cluster size"));
   return subjects;
 }
 

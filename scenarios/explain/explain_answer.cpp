@@ -147,7 +147,7 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Improvement& one = *shown[i];
     const bool gains_most = &one != best && &one == &*most_effective && best != nullptr;
-    const char* label = gains_most ? "Most gain" : "Other change";
+    const char* label = gains_most ? "Biggest gain" : "Other change";
     // Another change may save more downtime, so the line says in what sense this one gains most.
     const char* why = gains_most ? ". No other change prevents as many failed requests" : "";
     lines.push_back({&one == best ? "Best change" : label, improvement_said(one, currency) + why +

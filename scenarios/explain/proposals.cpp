@@ -133,7 +133,8 @@ class Changes {
     for (const NodePool* pool : pools_)
       if (pool->disk.size_bytes > 0 && static_cast<double>(pool->disk.size_bytes) < gib * 0x1p30)
         settings.push_back({.path = "topology.nodePools." + pool->name + ".disk.size", .value = fmt::format("{:.0f}Gi", gib)});
-    add(fmt::format("use disks of {:.0f} GiB, which last {} if the exporters stop", gib, analysis::time_said(seconds(disks->lasts))), std::move(settings));
+    add(fmt::format("use disks of {:.0f} GiB, which take {} to fill up if the exporters stop", gib, analysis::time_said(seconds(disks->lasts))),
+        std::move(settings));
   }
 
   void add_copies() {
@@ -211,7 +212,7 @@ class Changes {
     }
     std::vector<Setting> settings{{.path = "topology.regions", .value = listed(regions)}, of_pool("zones", listed(zones))};
     spread(3, settings);
-    add(say("spread the {broker}s over three regions (with ") + *second + " and " + *third + "), which increases latency", std::move(settings));
+    add(say("spread the {broker}s over three regions by adding ") + *second + " and " + *third + ", which increases latency", std::move(settings));
   }
 
   const Scenario& scenario_;

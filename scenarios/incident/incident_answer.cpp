@@ -34,7 +34,7 @@ void add_latency(const Played& played, const IncidentResult& result, analysis::S
   const workload::Timeline& timeline = played.timeline;
   if (timeline.latency.count() == 0) return;
   const std::optional<Duration> usual = usual_latency(played);
-  answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) +
+  answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) + " over the whole simulation" +
                                          (usual ? ", compared with " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
   if (!result.recovery_words.empty()) answer.lines.push_back({"Recovery", result.recovery_words});
 }
@@ -77,7 +77,7 @@ std::string rejected_words(const Played& played, const Gap& gap) {
   const auto count = [&](Rejected reason) { return played.timeline.total.rejected[static_cast<std::size_t>(reason)]; };
   std::vector<std::string> parts;
   const auto add = [&](std::uint64_t number, const char* why) {
-    if (number > 0) parts.push_back(analysis::grouped(number) + ' ' + why);
+    if (number > 0) parts.push_back((parts.empty() ? analysis::number_of(number, "request", "requests") : analysis::grouped(number)) + ' ' + why);
   };
   const std::uint64_t without_quorum = played.timeline.total.without_quorum;
   add(count(Rejected::request_limit), "by back pressure (overload)");
@@ -91,7 +91,7 @@ std::string rejected_words(const Played& played, const Gap& gap) {
     if (interval.from >= gap.from && interval.to <= gap.to) in_gap += interval.counts.rejected_in_all();
   if (in_gap == 0 || gap.length() < 1s) return analysis::listed(parts);
   const bool is_all = in_gap == played.timeline.total.rejected_in_all();
-  return analysis::listed(parts) + ". The outage accounts for " + (is_all ? "all" : analysis::grouped(in_gap)) + " of them";
+  return analysis::listed(parts) + ". The outage accounts for " + (is_all ? "all" : analysis::grouped(in_gap)) + " of these rejections";
 }
 
 void add_retries(const Played& played, analysis::ShortAnswer& answer) {
@@ -193,7 +193,9 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   if (all.rejected_in_all() > 0) answer.lines.push_back({"Rejected", rejected_words(played, gap)});
   std::vector<std::string> errors;
   if (all.timed_out > 0) errors.push_back(analysis::number_of(all.timed_out, "timeout", "timeouts"));
-  if (all.failed > 0) errors.push_back(analysis::number_of(all.failed, "failure", "failures"));
+  if (all.failed > 0)
+    errors.push_back(errors.empty() ? analysis::number_of(all.failed, "error", "errors")
+                                    : analysis::number_of(all.failed, "other error", "other errors"));
   if (!errors.empty()) answer.lines.push_back({"Errors", analysis::listed(errors)});
   add_retries(played, answer);
   const std::vector<OutageStatement> outages = outage_statements(played, scenario.clusters[played.incident.cluster]);
@@ -211,7 +213,8 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.lines.push_back({"Topics", "this simulation gives all partitions the same load, regardless of their topic's throughput"});
   for (analysis::AnswerLine& line : sickness_lines(played, scenario.clusters[played.incident.cluster])) answer.lines.push_back(std::move(line));
   if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
-  if (auto start = longest_start_words(played)) answer.lines.push_back({"Startup", std::move(*start)});
+  if (const auto start = longest_start_words(played))
+    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("the slowest {broker} start takes ") + *start});
   add_lost_data(played, answer);
   add_latency(played, result, answer);
   add_lost_writer(played, answer);

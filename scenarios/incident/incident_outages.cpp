@@ -246,7 +246,8 @@ std::vector<OutageStatement> outage_statements(const Played& played, const Clust
     return period.length() >= 1s && (all.empty() || period.length() > all.front().length() + std::max<Duration>(2s, all.front().length() / 10));
   };
   if (const Gap gap = longest_gap(played.timeline); gap.length() >= 1s)
-    all.push_back({{gap.from, gap.to}, About::cluster, analysis::time_said(seconds(gap.length())) + " without any response, starting at " + clock_text(gap.from)});
+    all.push_back(
+        {{gap.from, gap.to}, About::cluster, "no request succeeds for " + analysis::time_said(seconds(gap.length())) + ", starting at " + clock_text(gap.from)});
   if (const auto stopped = stopped_partitions(played); stopped && adds_news(*stopped)) {
     const std::string when = when_words(*stopped, played, stopped->are_alike ? "" : "up to ");
     const std::string words = stop_words(stopped->partitions, when, played, product_of(cluster).words);

@@ -25,7 +25,7 @@ std::string in_own_words(const std::string& text, const PairedDesign& design) { 
 // What the reader must know to compare the two.
 std::vector<std::string> pair_notes(const DesignPair& pair) {
   const bool has_same_places = std::ranges::equal(pair[0].played.faults, pair[1].played.faults, {}, &IncidentFault::what, &IncidentFault::what);
-  const char* place = pair[0].hits_leader ? "In each design, the fault hits the location of the first leader."
+  const char* place = pair[0].hits_leader ? "In each design, the fault is aimed at a leader."
                       : has_same_places   ? "The fault hits the same location in both designs."
                                           : "In each design, the fault hits the first location of that kind.";
   std::vector<std::string> notes{std::string(place) + " A fault elsewhere may be worse."};

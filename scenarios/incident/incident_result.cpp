@@ -124,12 +124,12 @@ class ResultReader {
     const Duration time = *normal - fault.from;
     const bool avoids_partition = std::ranges::any_of(outages_, [&](const world::Outage& one) { return one.start < *normal && one.end > *normal + 1s; });
     const char* until = avoids_partition ? "only for requests that can use other partitions" : "until latency and errors are normal";
-    if (*normal < fault.to) return {time, "latency and errors are back to normal after " + in_words(time), until};
+    if (*normal < fault.to) return {time, "latency and errors are back to normal " + in_words(time) + " after the fault begins", until};
     Instant over = fault.to;  // An earlier fault may outlast this one.
     for (const IncidentFault& other : played_.faults)
       if (other.from < fault.from && other.to <= *normal) over = std::max(over, other.to);
     const std::string note = (*normal > over ? in_words(*normal - over) + " after" : "at") + " the end of the fault" + (over > fault.to ? "s" : "");
-    return {time, "the cluster is back to normal after " + in_words(time) + ", which is " + note, note};
+    return {time, "the cluster is back to normal " + note + " (" + in_words(time) + " in total)", note};
   }
 
   // The end of the last outage or period of failures that begins before `before`. At least the start of the fault.

@@ -204,7 +204,7 @@ void add_outlook(const Advice& advice, Paper& paper) {
   std::ranges::copy(lines_of({platforms_line(advice), assumed_costs_line(advice), rebuild_line(advice), backup_line(advice), {"Main cause", advice.main_cause}}),
                     std::back_inserter(paper.answers));
   std::ranges::copy(lines_of(year_lines(advice)), std::back_inserter(paper.sizes));
-  std::ranges::copy(lines_of({reserves_line(advice), library_line(advice), {gives_up_figure, gives_up.empty() ? "" : "it is " + gives_up}}),
+  std::ranges::copy(lines_of({reserves_line(advice), library_line(advice), {gives_up_figure, gives_up.empty() ? "" : "this design is " + gives_up}}),
                     std::back_inserter(paper.sizes));
 }
 

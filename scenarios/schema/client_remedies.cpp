@@ -25,7 +25,7 @@ double mean_stay_s(const ClientChoice& choice) { return clients::Departures(rule
 
 // Options that are shorter already keep their values.
 std::optional<ClientRemedy> applied_remedy(const ClientLibrary::Remedy& remedy, ClientChoice choice) {
-  const std::string title = choice.library->title;
+  std::string title = choice.library->title;
   std::vector<std::string> steps;
   if (!remedy.library.empty()) {
     const auto other = std::ranges::find(choice.others, remedy.library, &ClientLibrary::name);
@@ -34,6 +34,7 @@ std::optional<ClientRemedy> applied_remedy(const ClientLibrary::Remedy& remedy, 
     choice.library = *other;
     choice.options.clear();
     steps.push_back(remedy.by);
+    title = title.substr(0, title.find(" ("));  // The protocol in brackets no longer applies.
   }
   for (const auto& [name, value] : remedy.options) {
     const ClientLibrary::Option* option = choice.library->option(name);

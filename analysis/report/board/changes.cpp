@@ -205,13 +205,13 @@ std::string clauses_of(const std::vector<Change>& changes) {
   return listed(all);
 }
 
-// After "It": "survives a zone failure, but sustains 8 % less load".
+// After "It": "survives a zone failure. However, it sustains 8 % less load".
 std::string balance_said(const Changes& changes) {
   const std::string gains = clauses_of(changes.gains()), losses = clauses_of(changes.losses());
   if (gains.empty())
     return losses.empty() ? "brings no measurable improvement"
                           : "brings no measurable improvement, and " + losses;
-  return losses.empty() ? gains : gains + ", but " + losses;
+  return losses.empty() ? gains : gains + ". However, it " + losses;
 }
 
 // In how many axes two designs differ. Designs without axes differ in the failures that they tolerate.

@@ -149,7 +149,7 @@ class Headline {
     const Design& first = *named_.first;
     const LossOutcome loss = first.loss(LossKind::zone).value_or(LossOutcome{});
     const std::string zone = first.places.zone,
-                      it = named_.standing.empty() ? "the design '" + first.label + '\'' : "it";
+                      it = named_.standing.empty() ? "the design '" + first.label + '\'' : "this design";
     std::vector<std::string>& sentences = board_.sentences;
     if (survives(loss))
       sentences.push_back(fmt::format("Chance decides whether {} survives a {} outage.", it, zone));
@@ -171,8 +171,8 @@ class Headline {
     const double more = price_of(*named_.safer).value_or(0) - price_of(first).value_or(0);
     if (has_prices_ && more != 0)
       sentences.push_back(
-          fmt::format("The cheapest design that survives a {} outage is {}, which costs {} {}.", zone,
-                      quoted_name(*named_.safer), money(std::fabs(more)), more > 0 ? "more" : "less"));
+          fmt::format("The cheapest design that survives a {} outage is {}, which costs {} {} per month.",
+                      zone, quoted_name(*named_.safer), money(std::fabs(more)), more > 0 ? "more" : "less"));
     else
       sentences.push_back(
           fmt::format("A design that survives a {} outage is {}.", zone, quoted_name(*named_.safer)));
@@ -189,7 +189,7 @@ class Headline {
     const std::string flaw = is_fragile ? fmt::format(", but does not survive a {} outage", first.places.zone)
                              : other.is_ruled_out() ? ", but is ruled out"
                                                     : "";
-    board_.sentences.push_back(fmt::format("The cheapest design overall is {}. It costs {} less{}.",
+    board_.sentences.push_back(fmt::format("The cheapest design overall is {}. It costs {} less per month{}.",
                                            quoted_name(other), money(less), flaw));
   }
 

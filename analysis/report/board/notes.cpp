@@ -97,8 +97,8 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "Each design's yearly downtime includes {} from operator errors and bugs{}. These faults also cause "
-      "{} quorum losses per year, which the table does not count.",
+      "Each design's yearly downtime includes {} from operator errors and bugs{}. The quorum loss column "
+      "leaves out these faults, which add {} quorum losses per year.",
       span_said(*minutes, " min"), is_assumed ? ", whose rates are assumed" : "", span_said(*losses));
 }
 

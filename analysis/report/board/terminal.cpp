@@ -134,7 +134,7 @@ class Table {
     }
     if (has_letters())
       for (std::size_t i = 0; i < remarks_.size(); ++i)
-        out += letter_of(i) + wrapped(plain(remarks_[i]), "  ", room_).substr(1);
+        out += letter_of(i) + ':' + wrapped(plain(remarks_[i]), "   ", room_).substr(2);
     return out;
   }
 

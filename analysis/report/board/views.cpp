@@ -18,7 +18,8 @@ std::string step_said(const Row& row) {
   if (!row.step) return {};
   const Step& step = *row.step;
   const std::string other = step.than == step.from ? '\'' + step.from + '\'' : "it would " + step.than;
-  return "The design '" + row.label + "' costs " + step.price + " more than " + other + ". " + step.effect;
+  return "The design '" + row.label + "' costs " + step.price + " more per month than " + other + ". " +
+         step.effect;
 }
 
 std::vector<std::string> closing_notes(const Board& board) {

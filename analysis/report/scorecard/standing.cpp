@@ -128,8 +128,8 @@ std::vector<std::string> given_up(const DesignStanding& chosen, const DesignStan
     const LossOutcome is = outcome(own), could = outcome(better);
     const double more_s = is.seconds * is.share - could.seconds * could.share;
     if (less_by(lost_data_matters, is.lost_s, could.lost_s) == Ahead::second)
-      clauses.emplace_back(HUGE_VAL, condition_of(row) + (std::isinf(is.lost_s) ? ", it can lose all data" : ", it loses " + lost_said(is) + " of data") +
-                                         " instead of " + lost_said(could));
+      clauses.emplace_back(HUGE_VAL, condition_of(row) + (std::isinf(is.lost_s) ? ", all data can be lost" : ", " + lost_said(is) + " of data is lost") +
+                                         ", whereas the other design loses " + lost_said(could));
     else if (ahead_in(r, chosen, other) == Ahead::second)
       clauses.emplace_back(row.loss->verb == "fails" ? more_s : 1, condition_of(row) + ", " + longer_failure_said(is, could));
   }

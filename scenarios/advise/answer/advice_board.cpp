@@ -101,15 +101,18 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
 std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
-  std::string words = passes_over_layout(advice) ? "Among the designs with the recommended 3 zones, it " : "It ";
-  words += has_totals(advice)   ? "has the lowest yearly total (within 1 %) of the designs that meet every requirement"
+  std::string words = "This ";
+  words += has_totals(advice)   ? "design has the lowest yearly total (within 1 %) of the designs that meet every requirement"
            : advice.is_simplest ? "is the simplest design that costs at most 3 % more than the cheapest one we found for your requirements"
                                 : "is the cheapest design we found that meets every requirement";
-  if (!needs.start && !needs.allows_more_regions()) words += " in one region";
+  std::vector<std::string> limits;
+  if (passes_over_layout(advice)) limits.emplace_back("at least 3 zones");
+  if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("a single region");
   if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
-    words += std::string(" with ") + storage_called(advice.choice->design.installation->storage.value());
-  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) words += " without tiered storage";
-  words += needs.lasting ? ". Its layout is sized for year 3." : ".";
+    limits.emplace_back(storage_called(advice.choice->design.installation->storage.value()));
+  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) limits.emplace_back("no tiered storage");
+  if (!limits.empty()) words += ". The choice was limited to designs with " + analysis::listed(limits);
+  words += needs.lasting ? ". The layout is sized for year 3." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" However, only the {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
          ". The share of successful requests is lower.";

@@ -103,7 +103,7 @@ std::string worst_failure_said(const analysis::Scorecard& card) {
   std::string words = called(worst) + ", " + lost + " data is lost and " + failing(*worst.loss);
   const analysis::Score longest = std::ranges::max(card, {}, [&](const analysis::Score& score) { return std::get<1>(weight(score)); });
   if (longest.loss && std::get<1>(weight(longest)) > std::get<1>(weight(worst)))
-    words += ". " + analysis::capitalized(called(longest)) + ", " + failing(*longest.loss) + ", which is the longest outage";
+    words += ". The longest outage occurs " + called(longest) + ". In that case, " + failing(*longest.loss);
   return words;
 }
 

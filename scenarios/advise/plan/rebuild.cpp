@@ -99,7 +99,8 @@ analysis::AnswerLine tiered_storage_line(const Advice& advice) {
   if (!advice.tiered || !std::isfinite(advice.tiered->figures.cost)) return {};
   const Design& design = advice.tiered->design;
   return {"Tiered",
-          fmt::format("It costs {} a month with tiered storage, which keeps {} on disks of {} GiB. Set "
+          fmt::format("With tiered storage, the cluster costs {} a month, and each broker keeps the last {} "
+                      "of data on a {} GiB disk. To enable it, set "
                       "remote.storage.enable=true and local.retention.ms={}.",
                       analysis::money_said(advice.tiered->figures.cost, advice.currency),
                       analysis::exact_time_said(seconds(design.local_retention)),

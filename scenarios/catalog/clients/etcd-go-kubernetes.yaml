@@ -1,7 +1,7 @@
 apiVersion: nines/v1
 kind: Client
 metadata: {name: etcd-go-kubernetes, description: "etcd-go in the API server of Kubernetes, which has no flags for its pings."}
-title: etcd's Go client with Kubernetes' pings (30 + 10 s)
+title: etcd's Go client with kube-apiserver's keep-alive settings
 products: [etcd]
 notices: {fixed: 40s, source: "Kubernetes storagebackend/factory/etcd3.go: keepaliveTime and keepaliveTimeout"}
 unacknowledged: {fixed: 10s, source: "grpc-go http2_client.go, SetTCPUserTimeout"}

@@ -17,7 +17,7 @@ struct Starter {
   std::string_view name, what;
 };
 constexpr std::array<Starter, 10> starters{{{"camunda-three-zones", "Camunda 8 with three brokers in three zones"},
-                                            {"camunda-eks", "Camunda 8 on EKS, with storage and login"},
+                                            {"camunda-eks", "Camunda 8 on EKS, with OpenSearch and Keycloak"},
                                             {"camunda-two-regions-failover", "Camunda 8 in two regions, with failover"},
                                             {"camunda-bare-metal", "Camunda 8 on three on-premises servers"},
                                             {"etcd-three-zones", "etcd with three members in three zones"},
@@ -46,7 +46,7 @@ void put_starters_first(ListRows& rows) {
 
 std::string starter_list(const ListRows& rows, std::size_t columns) {
   const auto is_other = [](const auto& row) { return row.front() == "scenarios" && starter_rank(row) == starters.size(); };
-  const std::string more = fmt::format("'nines list --full' shows {} more scenarios, the sweeps and the catalogues.", std::ranges::count_if(rows, is_other));
+  const std::string more = fmt::format("'nines list --full' shows {} more scenarios and the other built-in files.", std::ranges::count_if(rows, is_other));
   return starters_text(columns) + analysis::wrapped(more, "", columns);
 }
 

@@ -519,7 +519,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_compare, confirmed_steps(a.gates), Option::recorded},
       {"fail-on", "METRIC,...",
        "Choose what to check. Each item is a metric, a pattern such as 'capability.*.uptime', or one of the checks 'load', 'spot', 'disks', 'alarms' "
-       "and 'expect'. With --gate, only these items are checked, and the default tolerances do not apply. With --policy, they are added to the "
+       "and 'expect'. With --gate, only these items are checked, and the default tolerances do not apply. With --policy, the items are added to the "
        "policy's own checks. Add 'not-judged' to also fail on any change that nines cannot assess",
        of_compare, gated_metrics(a.gates), Option::recorded},
       {"tolerance", "METRIC=AMOUNT",

@@ -18,9 +18,15 @@ namespace {
 struct BilledPlaces {
   const char* noun;   // "node"
   std::string owner;  // "pool brokers"
+  std::string owner_in_text = owner;
 
-  std::string counted(std::int64_t count) const { return fmt::format("{} {}{} of {}", count, noun, count == 1 ? "" : "s", owner); }
+  std::string counted(std::int64_t count) const { return fmt::format("{} {}{} of {}", count, noun, count == 1 ? "" : "s", owner_in_text); }
 };
+
+// The pool's name is quoted in text, so that "3 nodes of pool 'brokers'" does not read as a kind of broker.
+BilledPlaces places_in_pool(const char* noun, const char* owner, const NodePool& pool) {
+  return {noun, fmt::format("{} {}", owner, pool.name), fmt::format("{} '{}'", owner, pool.name)};
+}
 
 // Counts per region, in the order of the topology.
 using ByRegion = std::vector<std::pair<std::string, std::int64_t>>;
@@ -128,7 +134,7 @@ ByRegion moved_to(const std::string& region, ByRegion counts) {
 
 // `owner` is "pool" or "the standby of pool". `elsewhere` replaces the regions of the pool, unless it is empty.
 void add_machines(Draft& draft, const NodePool& pool, const char* owner, const std::string& elsewhere = {}) {
-  const BilledPlaces what{"node", fmt::format("{} {}", owner, pool.name)};
+  const BilledPlaces what = places_in_pool("node", owner, pool);
   if (pool.type.empty() && !pool.month)
     return cost::add(draft.priced.bill, cost::Gap{Category::compute, fmt::format("the nodes of {}, which names no machine type", what.owner)});
   const std::string path = "topology.nodePools." + pool.name + ".type";
@@ -193,8 +199,8 @@ void add_disks(Draft& draft, const NodePool& pool, const char* owner, const std:
   const ByRegion brokers = brokers_of(draft, pool);
   const bool of_brokers = has_volume_per_broker(draft.scenario) && !brokers.empty();
   for (const auto& [region, count] : moved_to(elsewhere, of_brokers ? brokers : nodes_of(draft, pool)))
-    store(draft, "topology.nodePools." + pool.name + ".disk.type", {of_brokers ? "broker" : "node", fmt::format("{} {}", owner, pool.name)},
-          pool.disk.type, pool.disk.size_bytes, {.iops = pool.disk.iops, .bytes_per_s = pool.disk.bytes_per_s}, region, count);
+    store(draft, "topology.nodePools." + pool.name + ".disk.type", places_in_pool(of_brokers ? "broker" : "node", owner, pool), pool.disk.type,
+          pool.disk.size_bytes, {.iops = pool.disk.iops, .bytes_per_s = pool.disk.bytes_per_s}, region, count);
 }
 
 void add_secondary_storage(Draft& draft, const std::string& region, const BilledPlaces& what) {

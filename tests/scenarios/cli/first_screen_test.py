@@ -95,7 +95,7 @@ class FirstScreen(unittest.TestCase):
 
     def test_explain_names_a_practice_if_hardware_does_not_help(self):
         text = self.explained("camunda-three-zones --set operations.coverage=8x5 --set expect=uptime.all>=99%")
-        self.assertRegex(text, r"(Best change|Most gain) keep operators on call around the clock")
+        self.assertRegex(text, r"(Best change|Biggest gain) keep operators on call around the clock")
         text = self.explained("etcd-five-nodes --set faults.site-loss=off --set faults.region-outage=off")
         self.assertIn("Best change detect and repair major operator errors in half the time", text)
 
