@@ -49,8 +49,8 @@ std::string hardware_said(const DowntimeSplit& split) {
   if (split.common >= least) parts.push_back("faults that hit all brokers at once (" + minutes_said(split.common) + ')');
   if (split.elections >= least) parts.push_back("elections and restarts (" + minutes_said(split.elections) + ')');
   return "adding machines would save " +
-         (split.removable < least ? "almost no downtime" : "at most " + minutes_said(split.removable) + " of downtime a year") +
-         ". The rest comes from " + parts.front() + (parts.size() > 1 ? " and from " + parts.back() : "");
+         (split.removable < least ? "almost no downtime" : "at most " + minutes_said(split.removable) + " of downtime a year") + ". The remaining " +
+         minutes_said(stays) + " come from " + parts.front() + (parts.size() > 1 ? " and from " + parts.back() : "");
 }
 
 std::string practice_said(const DowntimeSplit::Practice& practice) {

@@ -120,7 +120,7 @@ void add_exports(const Played& played, analysis::ShortAnswer& answer) {
                                                                   analysis::grouped(static_cast<std::uint64_t>(lag->most_records)) + " records" + drains});
 }
 
-// "Unavailable  for 2 min: Operate and login. For 4 s: completing jobs"
+// "Unavailable  Operate and login for 2 min, completing jobs for 4 s"
 void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
   const std::vector<LostCapability>& all = played.lost_capabilities;
   std::string words;
@@ -129,8 +129,7 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
     std::vector<std::string> names;
     for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i)
       names.push_back(all[i].name == "consume" ? "reading messages" : analysis::function_called(all[i].name));
-    const std::string sentence = "for " + length + ": " + analysis::listed(names);
-    words += words.empty() ? sentence : ". " + analysis::capitalized(sentence);
+    words += (words.empty() ? "" : ", ") + analysis::listed(names) + " for " + length;
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;
   if (!words.empty() || (!played.incident.component_stops.empty() && all_complete))
@@ -214,7 +213,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   for (analysis::AnswerLine& line : sickness_lines(played, scenario.clusters[played.incident.cluster])) answer.lines.push_back(std::move(line));
   if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
   if (const auto start = longest_start_words(played))
-    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("the slowest {broker} start takes ") + *start});
+    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("restarting the slowest {broker} takes ") + *start});
   add_lost_data(played, answer);
   add_latency(played, result, answer);
   add_lost_writer(played, answer);

@@ -119,7 +119,7 @@ const terminal = name => readFileSync(`${folder}/${name}.txt`, 'utf8').replace(/
 async function check_answer(page) {
   await check_first_screen(page, '.controls');
   const [failed, stopped, recovery] = await texts(page, '.figures b');
-  for (const words of [`Errors ${failed} timeout`, `stops for ${stopped},`, `back to normal after ${recovery}`])
+  for (const words of [`Errors ${failed} timeout`, `stops for ${stopped},`, `back to normal ${recovery} after`])
     check(terminal('answer').includes(words), `the terminal does not say "${words}"`);
   check(terminal('answer').includes((await texts(page, '.failed small'))[0].replace(' completed', '')), 'the completed share differs');
   is(page, await texts(page, 'h1, #clock'), ['Zone a is lost for 2 min', '1:00.0'], 'the title and the clock');

@@ -60,8 +60,12 @@ async function check_saved_scenario(page, user) {
     lines = await page.locator('.whole-answer li').evaluateAll(all => all.map(line => [...line.children].map(part => part.textContent).join(' ')));
   const losses = await loss_rows(page);
   check(figures.length === 9 && lines.length >= 6 && losses.length >= 5, `the page shows ${figures.length} figures, ${lines.length} lines and ${losses.length} losses`);
-  // A label that continues a line of the terminal is in lower case, and one follows its figure.
-  for (const shown of [...main, ...further.map(tile => tile.replace(/^(Without a zone) (.*)/, '$2 $1')), ...lines, ...losses])
+  // The terminal has a sentence for the figures that continue a line.
+  const as_sentence = tile =>
+    tile.startsWith('Without a zone 0') && / partitions stop/.test(printed)
+      ? 'partitions stop'
+      : tile.replace(/^Without a zone/, 'zone fails, the cluster sustains').replace(/^Latency \(p99\)/, 'p99 latency is');
+  for (const shown of [...main, ...further.map(as_sentence), ...lines, ...losses])
     check(printed.toLowerCase().includes(shown.replaceAll('\u00a0', ' ').toLowerCase()), `nines run does not print "${shown}": ${printed}`);
 }
 

@@ -181,7 +181,7 @@ class Headline {
   void put_survival() {
     const Design& first = *named_.first;
     if (first.survives_zone() && !named_.standing.empty())
-      board_.sentences.push_back(fmt::format("It survives the loss of a {}.", first.places.zone));
+      board_.sentences.push_back(fmt::format("This design survives the loss of a {}.", first.places.zone));
     if (named_.cheapest == nullptr) return;
     const Design& other = *named_.cheapest;
     const double less = price_of(first).value_or(0) - price_of(other).value_or(0);

@@ -155,7 +155,7 @@ class Scorer {
     if (row.metric == named::uptime_all) score.wording = availability_line(figures).parts();
     score.text = figure_text(*metric, figures.cluster);
     if (row.metric == named::data_loss && metric->value && metric->high && !metric->detail.empty())
-      score.text += "; at worst " + frequency_said(*metric->high);
+      score.text += ", or at worst " + frequency_said(*metric->high);
     if (row.metric == named::latency_p99 && metric->value) score.words = score.text + slow_latency_said(figures);
     score.is_known = !score.text.empty();
     score.value = metric->value;

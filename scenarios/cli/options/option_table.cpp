@@ -143,11 +143,11 @@ std::vector<Option> options_into(Arguments& a) {
       {"busiest-day", "N", "The number of process instances on the busiest day, such as 150k", of_advise,
        count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
       {"busy-hours", "N",
-       "The number of hours per day during which process instances are started. When you size the whole installation (see --whole), the default is "
+       "The number of hours per day during which process instances are started. When you size the whole installation, the default is "
        "8 hours",
        of_advise, hours(business.busy_hours), requirement},
       {"working-days", "N",
-       "The number of days per year on which process instances are started. When you size the whole installation (see --whole), the default is 250 "
+       "The number of days per year on which process instances are started. When you size the whole installation, the default is 250 "
        "days",
        of_advise, count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
       {"tasks", "N",
@@ -192,7 +192,7 @@ std::vector<Option> options_into(Arguments& a) {
        duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
       {"currency", "CODE",
        "The currency for the budget and all costs, such as EUR. By default, nines uses the currency that you give in the budget. If the budget "
-       "names no currency, nines uses the currency of --downtime-cost. If neither names one, it uses the currency of the price list",
+       "names no currency, nines uses the currency of the downtime cost. If neither names one, it uses the currency of the price list",
        of_advise, text(business.currency, is_currency_code, "a currency such as EUR"), requirement},
       {"sites", "YAML", "Use your own data centres instead of a cloud. It is easier to describe them in a requirements file than with this option", of_advise,
        yaml(premises, read_sites, &Premises::sites_text, "up to three sites, such as '{berlin: {halls: 2}, hamburg: {}, leipzig: {small: true}}'"),

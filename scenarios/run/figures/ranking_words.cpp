@@ -37,9 +37,10 @@ std::string input_value(const Ranking::Decider& decider, double value) {
 
 std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   const Ranking& ranking = pair.ranking;
-  std::vector<std::string> sentences{fmt::format(
-      "The ranking is {}. In a sensitivity analysis of the failure rates, the design '{}' has less downtime in {}.",
-      ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking), analysis::plain(pair.winner), draws_said(ranking))};
+  std::vector<std::string> sentences{
+      fmt::format("The ranking is {}. In a sensitivity analysis of the failure rates, the design '{}' has less downtime than '{}' in {}.",
+                  ranking.verdict() == Ranking::Verdict::open ? "too close to call" : verdict_word(ranking), analysis::plain(pair.winner),
+                  analysis::plain(pair.loser), draws_said(ranking))};
   if (!ranking.decider) return sentences;
   const Ranking::Decider& decider = *ranking.decider;
   if (decider.of == DeciderOf::simulation_noise)

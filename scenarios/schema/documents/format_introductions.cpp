@@ -351,8 +351,8 @@ the first record or sample, and a replication cannot be longer than the window o
 script: [{at: 3min, fault: zone-outage, on: us-east-1/b, for: 10min}]
 ```
 )"},
-    {"incidents", R"(`nines incident` simulates one of them command by command. An incident is a list of faults, or a map that also gives its
-length, load and clients:
+    {"incidents", R"(`nines incident` simulates one incident and follows each client request. An incident is a list of faults,
+or a map that also gives its length, load and clients:
 
 ```yaml
 incidents:

@@ -154,11 +154,11 @@ TEST(Board, NamesTwoDesignsIfTheCheapestIsFragile) {
   const Board board = board_of({{"one", 509.4, 94.4, false}, {"far", 1537, 47}, {"three", 793.6, 62.6}}, {.chosen = 0});
   EXPECT_THAT(names_in(board), ElementsAre("one", "three", "far"));
   EXPECT_EQ(board::lead_of(board),
-            "Cheapest: one, for 509 USD a month. A zone outage stops it for 4.4 h. The cheapest design that survives a zone outage is "
-            "'three', which costs 285 USD more.");
+            "Cheapest: one, for 509 USD a month. A zone outage stops this design for 4.4 h. The cheapest design that survives a zone outage is "
+            "'three', which costs 285 USD more per month.");
   // The differences are those of the printed figures: 794 - 509 and 94 - 63.
   EXPECT_EQ(board::step_said(board.rows[1]),
-            "The design 'three' costs 285 USD more than 'one'. It survives a zone failure and saves 31 min of downtime a year.");
+            "The design 'three' costs 285 USD more per month than 'one'. It survives a zone failure and saves 31 min of downtime a year.");
   EXPECT_EQ(board.rows[2].step.value().from, "three");
 }
 
@@ -173,7 +173,7 @@ TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
   const auto effect = [](const Sample& dearer) { return board_of({{.name = "base", .error = 10}, dearer}).rows[1].step.value().effect; };
   EXPECT_EQ(effect({.name = "noisy", .cost = 200, .minutes = 45, .error = 10}), "It brings no measurable improvement.");
   EXPECT_EQ(effect({.name = "slow", .cost = 200, .minutes = 30, .throughput = 150}),
-            "It saves 30 min of downtime a year, but sustains 25 % less load.");
+            "It saves 30 min of downtime a year. However, it sustains 25 % less load.");
 }
 
 TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
@@ -187,9 +187,8 @@ TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(
-      alike.notes.front(),
-      HasSubstr("includes 20 min from operator errors and bugs. These faults also cause 0.8 quorum losses per year, which the table does not count"));
+  EXPECT_THAT(alike.notes.front(),
+              HasSubstr("includes 20 min from operator errors and bugs. The quorum loss column leaves out these faults, which add 0.8"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

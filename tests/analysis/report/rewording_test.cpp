@@ -15,8 +15,9 @@ TEST(Rewording, ReplacesTheNounsOfSentences) {
 }
 
 TEST(Rewording, KeepsKeysOptionsAndNames) {
-  for (const char* text : {"--set cluster.brokers=5", "--only partitions=3", "write 'partitions: 1'", "{nodes: 3, brokers: 3}", "CPU of brokers-0",
-                           "zone-partition and broker-crash", "3 nodes of pool brokers in a", "a network partition", "brokers.yaml", "partitioning"})
+  for (const char* text :
+       {"--set cluster.brokers=5", "--only partitions=3", "write 'partitions: 1'", "{nodes: 3, brokers: 3}", "CPU of brokers-0",
+        "zone-partition and broker-crash", "3 nodes of pool 'brokers' in a", "pool brokers", "a network partition", "brokers.yaml", "partitioning"})
     EXPECT_EQ(reworded(text, nats()), text);
 }
 

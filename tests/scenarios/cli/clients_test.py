@@ -167,7 +167,7 @@ class Clients(unittest.TestCase):
         components = "cluster.components={secondaryStorage: {runs: external}, optimize: off, connectors: {replicas: %d}}"
         run = "run camunda-two-regions --method exact --full"
         text = self.text(run, components % 1, "operations.failover={}", "expect=[rto <= 1day]")
-        self.assertIn("Region stops outbound connectors and inbound connectors", text)
+        self.assertIn("Region stops a region outage takes down outbound connectors and inbound connectors", text)
         self.assertIn("inbound connectors, whose services run in one region", text)
         self.assertNotIn("Region stops", self.text(run, components % 2, "operations.failover={}"))
 

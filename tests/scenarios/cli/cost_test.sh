@@ -22,7 +22,7 @@ costs:
 YAML
 expect 0 "the golden bill" "$NINES" cost golden.yaml --as-of 2024-08-01
 says out "golden: 1,213 USD a month"
-says out "Machines      841 USD (m6i.xlarge, 6 nodes of pool nodes in us-east-1)"
+says out "Machines      841 USD (m6i.xlarge, 6 nodes of pool 'nodes' in us-east-1)"
 says out "staff and licences"
 silent err
 expect 0 "the golden bill for programs" "$NINES" cost golden.yaml --format csv -q
@@ -103,7 +103,7 @@ says err "region.yaml:6:20: error: the price catalogue 'aws' has no region 'us-e
 sed 's/us-east-1/mx-central-1/g' golden.yaml >elsewhere.yaml
 expect 0 "a region without prices of its own" "$NINES" cost elsewhere.yaml -q --full
 says out "golden: about 1,213 USD a month"
-says out "m6i.xlarge, 6 nodes of pool nodes in mx-central-1, at the price of us-east-2"
+says out "m6i.xlarge, 6 nodes of pool 'nodes' in mx-central-1, at the price of us-east-2"
 expect 0 "a machine that nobody priced" "$NINES" cost golden.yaml -q --set topology.nodePools.nodes.type=m6i.8xlarge
 says out "golden: at least 372 USD a month"
 says out "there is no price for m6i.8xlarge in us-east-1"

@@ -74,7 +74,7 @@ says out '%0Achanged: cluster.replication: 3 -> 1'
 expect 0 "the other way round" "$NINES" compare --full worse.yaml base.yaml --gate --fail-on downtime.minutes_per_year,quorum_loss.per_year -q
 expect 5 "what is dearer" "$NINES" compare --full base.yaml dearer.yaml --gate -q
 says out "Monthly bill, in USD"
-says out "m6i.large, 3 nodes of pool pool in us-east-1 -> m6i.xlarge"
+says out "m6i.large, 3 nodes of pool 'pool' in us-east-1 -> m6i.xlarge"
 expect 0 "what may be dearer" "$NINES" compare --full base.yaml dearer.yaml --gate -q --tolerance cost.month=200%
 expect 0 "what is not asked" "$NINES" compare --full base.yaml dearer.yaml --gate -q --fail-on uptime.all
 sed 's/rate: 3/rate: 3.001/' base.yaml >nearly.yaml

@@ -98,7 +98,7 @@ class KafkaOperation(unittest.TestCase):
     def test_advice_keeps_the_partitions_and_prices_tiered_storage(self):
         mine = self.saved("5MB/s", "16KiB")
         advice = self.said(f"advise {mine} --machine m6i.xlarge --only brokers=3", codes=(0, 4, 7))
-        self.assertRegex(advice, r"with 7 partitions.*USD a month with tiered storage")
+        self.assertRegex(advice, r"with 7 partitions.*With tiered storage, the cluster costs \S+ USD a month")
 
     def test_figures_can_be_typed_as_they_are_printed(self):
         figures = self.figures()

@@ -155,7 +155,7 @@ class ProductRules(unittest.TestCase):
         self.write(THREE % ("cockroachdb", 3))
         stall = "faults.stall={scope: node, effect: hung-disk, rate: 1/year, duration: 5min}"
         answer = self.incident("{at: 1min, fault: stall, on: nodes-0, for: 5min}", "7min", stall)
-        self.assertLess(float(re.search(r"back to normal after ([\d.]+) s", answer)[1]), 10)
+        self.assertLess(float(re.search(r"back to normal ([\d.]+) s after the fault begins", answer)[1]), 10)
 
     def test_half_of_all_servers_create_nothing(self):
         for profile, capability, words in (("nats-2.14", "create-stream", "creating streams"), ("rabbitmq-4", "create-queue", "creating queues")):
@@ -169,7 +169,7 @@ class ProductRules(unittest.TestCase):
             for method, share in (("--method exact", 0.02), ("--replications 40", 0.06)):
                 down_h = (1 - self.figure(f"capability.{capability}.uptime", f"run s.yaml {method}", faults)) * YEAR_S / 3600
                 self.assertAlmostEqual(down_h, 100, delta=100 * share, msg=method)
-            self.assertIn(f"Functions {words}", self.text("run s.yaml --method exact", faults))
+            self.assertIn(f"Features the availability of '{words}'", self.text("run s.yaml --method exact", faults))
             self.assertIn(capability, self.text("explain s.yaml --full", faults))
 
     def test_nothing_is_created_while_people_keep_servers_down(self):

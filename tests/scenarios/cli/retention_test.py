@@ -41,13 +41,13 @@ class Retention(unittest.TestCase):
 
     def test_the_answer_says_what_it_assumes_and_what_is_wrong(self):
         call = "run etcd-three-zones --method exact --set operations.backup.every=14min"
-        self.assertRegex(self.nines(call), r"(?s)backups\s+kept\s+for\s+over\s+16\s+h.*data deleted .* up to 16 h")
+        self.assertRegex(self.nines(call), r"(?s)backup\s+retention\s+of\s+over\s+16\s+h.*data deleted .* up to 16 h")
         self.assertRegex(self.nines(call + " --set costs.backups.kept=7"),
                          r"(?s)Backups +kept for up to 98 min, but undoing a mistake needs a backup\s+that\s+is\s+16\sh\s+old"
                          r".*data deleted .* all, backups too new")
 
     def test_explain_proposes_backups_that_undo_a_mistake(self):
-        self.assertRegex(self.nines("explain etcd-three-zones --set regions=3"), r"Backups +none, so a mistake can destroy all data")
+        self.assertRegex(self.nines("explain etcd-three-zones --set regions=3"), r"Backups +there are none, so an operator error can destroy all data")
         said = self.nines("explain etcd-three-zones --set operations.backup.every=24h --set costs.backups.kept=2 --set", "expect=[rpo <= 61min]")
         self.assertRegex(said, r"(?s)every: (1h|60min).*kept: 48")
 

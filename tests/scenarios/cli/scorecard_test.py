@@ -50,6 +50,8 @@ def markdown_rows(text):
 
 
 def terminal_cells(text):
+    """The terminal has a sentence for the figures that continue a line. They get the titles of their rows here."""
+    text = re.sub(r"After a (\w+) fails, the cluster sustains", r"without a \1", text).replace("p99 latency", "latency (p99)")
     return [tuple((re.split(r"\s{2,}", line.strip(), maxsplit=1) + [""])[:2]) for line in text.splitlines()]
 
 
@@ -130,7 +132,7 @@ class Choices(Commands):
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
-        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops it .* survives a zone outage is '3 replicas, 3 zones'")
+        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops this design .* survives a zone outage is '3 replicas, 3 zones'")
         self.assertRegex(plain(said),
                          r"Best design .*However, it is less safe than 'replicas 3, zones 3'\. If a zone is destroyed.*If a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
@@ -155,7 +157,7 @@ class Choices(Commands):
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
         self.assertRegex(" ".join(said.split()),
-                         r"The design '5 replicas' costs \S+ \w+ more than '3 zones'\. It loses its quorum less often \(once in \d+ years instead of")
+                         r"The design '5 replicas' costs \S+ \w+ more per month than '3 zones'\. It loses its quorum less often \(once in \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]
@@ -193,7 +195,7 @@ class Choices(Commands):
         script = "[{at: 20s, fault: zone-outage, on: us-east-1/a, for: 90s}, {at: 4min, fault: zone-outage, on: us-east-1/b, for: 90s}]"
         said = self.nines("incident camunda-three-zones --load 10/s -o twice.html --set cluster.client.library=camunda-java-grpc --set",
                           f"incidents={{it: {{length: 7min, script: {script}}}}}")
-        self.assertRegex(said, r"Outage .*because clients stay connected to an unresponsive server(.|\n)*Other causes +keep-alive at [04]:")
+        self.assertRegex(said, r"Outage .*because clients stay connected to an\s+unresponsive server(.|\n)*Other causes +keep-alive at [04]:")
         self.assertEqual((self.folder / "twice.html").read_text().count("Clients stay connected to an unresponsive server until"), 2)
         for fault, words in {"stop, on: gateway": "job workers", "cut, on: [broker-0, broker-2]": "partition leaders forward messages and deployments",
                              "stop, on: secondaryStorage/0": "the model assumes that every index"}.items():

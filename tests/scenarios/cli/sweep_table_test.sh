@@ -14,7 +14,7 @@ expect 0 "one design is enough" "$NINES" sweep sweep-camunda-sizes --method exac
 on_board '> 3 +3 +a +[0-9]+ .*'
 on_board '> 3 +3 +all +[0-9]+ .*'
 letter=$(sed -n 's/^\([a-z]\) 1  *1  *a .*/\1/p' out)
-on_board "$letter ✗ cannot work: too small for its load"
+on_board "$letter: ✗ cannot work: too small for its load"
 expect 0 "the table of the scorecards" "$NINES" sweep sweep-camunda-sizes --method exact --pass any -q --section scorecard
 [ "$(LC_ALL=C.UTF-8 wc -L <out)" -le 80 ] || fail "the scorecards are wider than 80 columns"
 has_row 'brokers +replicas +zones +Choice +Cost .*'
@@ -38,7 +38,7 @@ expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
 expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q --section scorecard -o timers.h5 -o timers.csv
-on_board '[a-z] ✗ cannot work: unstable'
+on_board '[a-z]: ✗ cannot work: unstable'
 on_board '> election timeout 5s .*'
 says out p99
 has_row '200ms .*\(unstable\)[ -]*'
@@ -96,7 +96,7 @@ says out "nines merge jobs.h5 --pass any"
 cp small.yaml spares.yaml
 echo 'sweep: {axes: {faults.node-loss.repair: [itself, {spares: 1, delivery: 10days}]}}' >>spares.yaml
 expect 7 "a point that cannot be solved" "$NINES" sweep spares.yaml --method exact -q --section scorecard
-on_board '[a-z] no figures'
+on_board '[a-z]: no figures'
 says out "simulate instead"
 says out "not computed"
 

@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import re
 import shlex
 import subprocess
 import tempfile
@@ -122,7 +123,7 @@ class Scope(unittest.TestCase):
         for line in ("run free.yaml", "run free.yaml free.yaml", "sweep free.yaml --vary zones=1,3", "compare free.yaml free.yaml"):
             for partitions in (1, 3):
                 said = self.nines(f"{line} --set replicas=1 --set partitions={partitions}" + EXACT)
-                self.assertEqual("individual partition" in said.lower(), partitions == 3, said)
+                self.assertEqual(bool(re.search("Mean partition|An individual partition", said)), partitions == 3, said)
 
     def test_what_was_asked_for_is_never_cut(self):
         options = EXACT + " --set operations.downtimeCost=20000USD/h --slo 90%"

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 NINES = os.environ["NINES"]
 INTERRUPTED = 6
 # The board has figures for the first design, and none for the second.
-ONE_ROW_OF_TWO = r"> election-timeout 1s +516 +\d+ +\d+ years .*\na +election-timeout \w+( +-){7}\s+a no figures"
+ONE_ROW_OF_TWO = r"> election-timeout 1s +516 +\d+ +\d+ years .*\na +election-timeout \w+( +-){7}\s+a: no figures"
 
 
 class Terminal:
@@ -57,9 +57,9 @@ def started(command: str) -> Iterator[Terminal]:
 class Waits(unittest.TestCase):
     def test_work_without_its_own_progress_names_its_step_and_wipes_the_line(self) -> None:
         with started("explain camunda-bare-metal --set simulation.replications=1000000") as terminal:
-            self.assertEqual(terminal.interrupt_after(r"\r  [a-z ]+, \d+ of 1000000, [\d.]+ s *\r"), INTERRUPTED)
+            self.assertEqual(terminal.interrupt_after(r"\r  [a-z ]+, \d+ of 1000000, [\d.]+ s elapsed *\r"), INTERRUPTED)
         self.assertRegex(terminal.shown, r"\r +\r[^\r]+\r\n")
-        self.assertNotRegex(terminal.shown, r"\d s *\r[^\r\n]", "text was written over the progress line")
+        self.assertNotRegex(terminal.shown, r" elapsed *\r[^\r\n]", "text was written over the progress line")
 
     def test_a_stopped_sweep_prints_the_rows_that_it_has(self) -> None:
         with started("sweep etcd-three-zones --vary election-timeout=1s,5min") as terminal:
@@ -70,7 +70,7 @@ class Waits(unittest.TestCase):
     def test_a_stopped_advice_says_so_and_writes_no_file(self) -> None:
         with tempfile.TemporaryDirectory() as folder:
             with started(f"advise --region eu-central-1 --load 2000/s --uptime 99.95% --write {folder}/a.yaml") as terminal:
-                self.assertEqual(terminal.interrupt_after(r"\r  [a-z\d :,-]+, [\d.]+ s *\r"), INTERRUPTED)
+                self.assertEqual(terminal.interrupt_after(r"\r  [a-z\d :,-]+, [\d.]+ s elapsed *\r"), INTERRUPTED)
             self.assertRegex(terminal.shown, "interrupted before the advice was complete|No file was written")
             self.assertEqual(os.listdir(folder), [])
 

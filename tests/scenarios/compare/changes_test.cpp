@@ -20,7 +20,7 @@ Subjects between(const std::string& base, const std::string& head, const std::ve
 TEST(Changes, PairsOfTheLibraryDifferInWhatTheyAsk) {
   EXPECT_EQ(between("camunda-single-node", "camunda-single-node-backups"), Subjects{"backups"});
   EXPECT_EQ(between("camunda-single-zone", "camunda-three-zones"), Subjects{"regions and zones"});
-  EXPECT_EQ(between("camunda-three-zones", "camunda-six-brokers"), Subjects{"the number of brokers and partitions"});
+  EXPECT_EQ(between("camunda-three-zones", "camunda-six-brokers"), Subjects{"the cluster size"});
   EXPECT_EQ(between("camunda-two-regions", "camunda-two-regions-failover"), Subjects{"failover between regions"});
   EXPECT_EQ(between("camunda-identity-bundled", "camunda-identity-external"), Subjects{"the components"});
   EXPECT_EQ(between("camunda-replication-one", "camunda-replication-two"), Subjects{"the number of replicas"});
@@ -45,8 +45,8 @@ TEST(Changes, ItemsOfTwoBillsArePairedByTheirPurpose) {
       return std::any_of(row.begin(), row.end(), [&](const analysis::Cell& cell) { return cell.text.find(words) != std::string::npos; });
     });
   };
-  EXPECT_EQ(rows_with("nodes of pool brokers"), 1);
-  EXPECT_EQ(rows_with("brokers of pool brokers"), 1);
+  EXPECT_EQ(rows_with("nodes of pool 'brokers'"), 1);
+  EXPECT_EQ(rows_with("brokers of pool 'brokers'"), 1);
 }
 
 }  // namespace changes_test

@@ -382,7 +382,7 @@ TEST(Changes, PairTheItemsOfBothBills) {
   const auto bill = bill_difference(three_zones(), edited("nodes: 3, type: m6i.xlarge", "nodes: 6, type: m6i.2xlarge"));
   ASSERT_TRUE(bill);
   ASSERT_GE(bill->rows.size(), 2u);
-  EXPECT_EQ(bill->rows[0][1].text, "m6i.xlarge, 3 nodes of pool brokers in us-east-1 -> m6i.2xlarge, 6 nodes of pool brokers in us-east-1");
+  EXPECT_EQ(bill->rows[0][1].text, "m6i.xlarge, 3 nodes of pool 'brokers' in us-east-1 -> m6i.2xlarge, 6 nodes of pool 'brokers' in us-east-1");
   EXPECT_DOUBLE_EQ(*bill->rows[0][3].value, 4 * *bill->rows[0][2].value);
   EXPECT_EQ(bill->rows.back()[0].text, "total");
   double sum = 0;

@@ -86,7 +86,7 @@ TEST(Improve, FindsTheNearestRegionsByTheirCoordinates) {
                                                         {"faults.region-partition", "off"},
                                                         {"topology.regions", "[{name: ap-northeast-3, zones: [a, b, c]}]"},
                                                         {"topology.nodePools.brokers.zones", "ap-northeast-3/*"}});
-  EXPECT_TRUE(has(all, "three regions (with ap-northeast-1 and ap-northeast-2)"));
+  EXPECT_TRUE(has(all, "three regions by adding ap-northeast-1 and ap-northeast-2"));
 }
 
 }  // namespace improve_figures_test

@@ -137,7 +137,7 @@ TEST(FilmStates, AgreeWithTheSimulationForDrawnFaults) {
       EXPECT_THAT(one.answer(), HasSubstr(result.stopped.text));
     }
     if (result.recovery.value > 0.0) {
-      EXPECT_THAT(one.answer(), HasSubstr("after " + result.recovery.text));
+      EXPECT_THAT(one.answer(), testing::ContainsRegex("Recovery: [^\n]*[ (]" + result.recovery.text));
     }
   }
 }

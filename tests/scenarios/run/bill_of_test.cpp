@@ -76,8 +76,8 @@ TEST(BillOf, ReplicationIsPaidForByTheBorderItCrosses) {
 TEST(BillOf, MachinesAreCountedWhereTheyStand) {
   const auto priced = bill_of(read(two_regions()));
   ASSERT_TRUE(priced);
-  EXPECT_EQ(amount(*priced, "m6i.xlarge, 4 nodes of pool pool in eu-west-2"), 648'240'000);
-  EXPECT_EQ(amount(*priced, "m6i.xlarge, 4 nodes of pool pool in eu-west-3"), 654'080'000);
+  EXPECT_EQ(amount(*priced, "m6i.xlarge, 4 nodes of pool 'pool' in eu-west-2"), 648'240'000);
+  EXPECT_EQ(amount(*priced, "m6i.xlarge, 4 nodes of pool 'pool' in eu-west-3"), 654'080'000);
   EXPECT_EQ(amount(*priced, "managed Kubernetes"), 146'000'000);
 }
 
@@ -95,8 +95,8 @@ TEST(BillOf, VolumesFollowBrokersOnKubernetesAndMachinesElsewhere) {
   const std::string costs = "cluster: {profile: zeebe-8.9, brokers: 3, partitions: 3, replication: 3}\n";
   std::string text = two_regions();
   text = text.substr(0, text.find("cluster:")) + costs;
-  EXPECT_NE(item(*bill_of(read(text)), "gp3, 2 brokers of pool pool in eu-west-2"), nullptr);
-  EXPECT_NE(item(*bill_of(read(text + "operations: {platform: vm}\n")), "gp3, 4 nodes of pool pool in eu-west-2"), nullptr);
+  EXPECT_NE(item(*bill_of(read(text)), "gp3, 2 brokers of pool 'pool' in eu-west-2"), nullptr);
+  EXPECT_NE(item(*bill_of(read(text + "operations: {platform: vm}\n")), "gp3, 4 nodes of pool 'pool' in eu-west-2"), nullptr);
   EXPECT_EQ(item(*bill_of(read(text + "operations: {platform: vm}\n")), "Kubernetes"), nullptr);
 }
 

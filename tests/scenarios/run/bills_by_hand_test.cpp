@@ -132,7 +132,7 @@ TEST(BillsByHand, ABorrowedPriceNamesItsRegion) {
       std::find_if(bill.bill.items.begin(), bill.bill.items.end(), [](const cost::Item& item) { return item.category == cost::Category::storage; });
   ASSERT_NE(disk, bill.bill.items.end());
   EXPECT_EQ(disk->borrowed_from, "eu-west-3");
-  EXPECT_EQ(disk->what, "gp3, 3 brokers of pool pool in eu-south-2, at the price of eu-west-3");
+  EXPECT_EQ(disk->what, "gp3, 3 brokers of pool 'pool' in eu-south-2, at the price of eu-west-3");
   EXPECT_EQ(bill.notes.front(), "Prices of eu-west-3 replace missing ones: gp3.");
 }
 

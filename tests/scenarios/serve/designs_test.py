@@ -78,9 +78,12 @@ class Served(unittest.TestCase):
     def prints_its_tiles(self, design):
         printed = " ".join(self.nines(design["command"], design).split())
         self.assertEqual(len(design["tiles"]), 9)
-        for tile in design["tiles"]:  # A label that continues a line is in lower case, and this one follows its figure.
-            words = "{figure} {label}" if tile["label"].startswith("Without") else "{label} {figure}"
-            self.assertIn(words.format(**tile).lower(), printed.lower())
+        for tile in design["tiles"]:  # The terminal has a sentence for the figures that continue a line.
+            label = re.sub(r"Without a (\w+)", r"\1 fails, the cluster sustains", tile["label"]).replace("Latency (p99)", "p99 latency is")
+            if tile["label"].startswith("Without") and re.search(r"zone fails, [\w ]+ stops?\b", printed):
+                self.assertRegex(tile["figure"], "^0 ")  # The terminal names the partitions that stop instead.
+            else:
+                self.assertIn(f"{label} {tile['figure']}".lower(), printed.lower())
         for failure, once_in, requests, data in design["brief"]["losses"]["rows"]:  # The cause, in brackets, may continue on the next line.
             self.assertRegex(printed, re.escape(f"{failure} {once_in} {requests.partition(' (')[0]}") + rf"( \([\w -]+\)?)? {re.escape(data)}")
 
@@ -222,7 +225,7 @@ class Served(unittest.TestCase):
         backups, one_zone = (self.server.ask("compare", points=points, shown=shown, pinned=0) for shown in (1, 2))
         self.assertEqual([row["shortlist"] for row in backups["designs"]["rows"]], [True, True, True])
         self.assertEqual(backups["differences"]["alarms"], [])
-        self.assertRegex(backups["differences"]["sentences"][0], r"all data instead of up to 6\d.min")
+        self.assertRegex(backups["differences"]["sentences"][0], r"all data can be lost, whereas the other design loses up to 6\d.min")
         self.assertRegex(one_zone["differences"]["alarms"][0], "If a zone fails, all requests fail")
 
     def test_pasted_helm_values_are_imported_without_their_secrets(self):

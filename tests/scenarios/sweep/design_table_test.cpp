@@ -192,7 +192,7 @@ TEST(DesignTable, TheFrontierWeighsTheMetricsOfTheAxes) {
   EXPECT_EQ(swept.column("Choice"), (Texts{"best", "shortlist", ""}));
   EXPECT_TRUE(swept.overview().is_on_frontier(1) && !swept.overview().is_on_frontier(2));
   EXPECT_EQ(swept.overview().pick_gives_up(),
-            "less safe than 'backup every 1h'. If data is deleted, it loses up to 24 h of data instead of up to 60 min");
+            "less safe than 'backup every 1h'. If data is deleted, up to 24 h of data is lost, whereas the other design loses up to 60 min");
   EXPECT_EQ(swept.overview().aims_said("uptime"), "cost, uptime, quorum losses, throughput and RPO");
 }
 
