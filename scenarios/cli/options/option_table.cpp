@@ -143,13 +143,11 @@ std::vector<Option> options_into(Arguments& a) {
       {"busiest-day", "N", "The number of process instances on the busiest day, such as 150k", of_advise,
        count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
       {"busy-hours", "N",
-       "The number of hours per day during which process instances are started. When you size the whole installation, the default is "
-       "8 hours",
+       "The number of hours per day during which process instances are started. When you size the whole installation, the default is 8 hours",
        of_advise, hours(business.busy_hours), requirement},
       {"working-days", "N",
-       "The number of days per year on which process instances are started. When you size the whole installation, the default is 250 "
-       "days",
-       of_advise, count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
+       "The number of days per year on which process instances are started. When you size the whole installation, the default is 250 days", of_advise,
+       count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
       {"tasks", "N",
        "The number of tasks per process instance (default: 1). If you are unsure, use 10. Count child process instances as part of --load", of_needs,
        count(business.tasks, 0, 10'000, "a number from 0 to 10,000"), requirement},

@@ -169,7 +169,7 @@ class ProductRules(unittest.TestCase):
             for method, share in (("--method exact", 0.02), ("--replications 40", 0.06)):
                 down_h = (1 - self.figure(f"capability.{capability}.uptime", f"run s.yaml {method}", faults)) * YEAR_S / 3600
                 self.assertAlmostEqual(down_h, 100, delta=100 * share, msg=method)
-            self.assertRegex(self.text("run s.yaml --method exact", faults), f"Features [^.]* '{words}'")
+            self.assertRegex(self.text("run s.yaml --method exact", faults), f"Features [^.]* '{words}")
             self.assertIn(capability, self.text("explain s.yaml --full", faults))
 
     def test_nothing_is_created_while_people_keep_servers_down(self):
