@@ -121,7 +121,8 @@ class Verdicts(unittest.TestCase):
         self.assertTrue(any(one["kind"] == "cannot_work" and "A backup takes" in one["text"] for one in alarms), alarms)
 
     def test_two_regions_need_their_backup_against_deletions(self):
-        self.assertRegex(self.text("run two.yaml --method exact --full"), r"RPO 0 if a region is destroyed\. If a .* has a temporary outage, .* up to 40 h of data lost")
+        self.assertRegex(self.text("run two.yaml --method exact --full"),
+                         r"RPO 0 if a region is destroyed\. If a .* has a temporary outage, .* up to 40 h of data lost")
         self.assertRegex(self.text("run two.yaml --method exact", "operations={platform: kubernetes, failover: {}}"), "data deleted [^|]*? all, no backup")
 
     def test_a_network_volume_survives_its_machine(self):
