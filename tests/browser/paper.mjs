@@ -90,8 +90,8 @@ async function sites() {
   const page = await open(browser, `${folder}/sites.html`);
   await check_pages(page, 8);
   await shows(page, '#paper h1', /^Recommended: two sites and a small third$/);
-  is(page, (await texts(page, '.whole thead th')).length, 5, 'the columns');
-  await row_says(page, 'Site destroyed', /% fail for \d+ s \([^)]+\)$/, /\(failover\)/, /of data lost$/);
+  is(page, await texts(page, '.whole thead th'), ['Two sites and a small third', 'Two sites', 'Backups elsewhere', 'A warm standby'], 'the columns');
+  await row_says(page, 'Site destroyed', /^\d+ % fail for [\d.]+ min; jobs wait [\d.]+ min$/, /\(failover\)/, /of data lost$/);
   await shows(page, '#paper .area > :is(b, span)', /^Site leipzig$/, /^Hall 1$/);
   check(!(await texts(page, '#paper th, #paper .area')).some(text => /\b(zone|region)/i.test(text)), 'own sites are called regions or zones');
 }

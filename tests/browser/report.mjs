@@ -70,7 +70,7 @@ function check_numbers(texts, data, name) {
       words.has(number) ||
       values.some(
         value =>
-          factors.some(factor => (value * factor).toFixed(decimals) === number) ||
+          factors.some(factor => Math.abs(value * factor - number) <= 0.500001 / 10 ** decimals) || // A tie may be rounded either way.
           (value > 0 && value < 1 && +(1 / value).toPrecision(2) === +number),
       )
     );

@@ -72,6 +72,11 @@ def total(column):
     return lambda parts: sum(one["count"] * one[column] for one in parts.values())
 
 
+def search_disk_without_reserve(parts):
+    """The advice adds 20 % to the disks for growth. A load test does not grow."""
+    return parts["Elasticsearch"]["disk"] / 1.2
+
+
 def program_vcpus(parts):
     """Of one pod each, as in Camunda's load test. The advice has a second Keycloak for a lost zone."""
     return sum(one["vcpus"] for name, one in parts.items() if name not in ("Brokers", "Elasticsearch"))
@@ -81,7 +86,7 @@ TESTED_BROKERS = [(each("Brokers", "count"), 3, WITHIN), (each("Brokers", "vcpus
                   (each("Brokers", "disk"), 64, WITHIN)]
 REFERENCES = {
     "load-test": (LOAD_TEST, [*TESTED_BROKERS, (each("Elasticsearch", "count"), 3, WITHIN), (each("Elasticsearch", "vcpus"), 7, GENEROUS),
-                              (each("Elasticsearch", "memory"), 8, WITHIN), (each("Elasticsearch", "disk"), 256, WITHIN),
+                              (each("Elasticsearch", "memory"), 8, WITHIN), (search_disk_without_reserve, 256, WITHIN),
                               (program_vcpus, 2.4, WITHIN), (total("vcpus"), 32.4, GENEROUS)]),
     "load-test-rdbms": (f"{LOAD_TEST} --storage rdbms", [*TESTED_BROKERS, (each("PostgreSQL", "vcpus"), 3, WITHIN),
                                                          (each("PostgreSQL", "memory"), 12, WITHIN), (each("PostgreSQL", "disk"), 256, WITHIN)]),

@@ -9,6 +9,8 @@ sed 's/replicas: 3/replicas: 1/' three.yaml >storage.yaml
 
 expect 0 "equal scenarios, solved" "$NINES" compare base.yaml base.yaml --gate --strict --method exact -q
 begins "Passed: "
+says out "All figures"
+expect 0 "less memory, solved" "$NINES" compare base.yaml memory.yaml --gate --strict --method exact -q
 says out "Load without a zone"
 
 # Ten simulated years do not show that one node of the storage is worse than three.
