@@ -212,6 +212,8 @@ class Changes {
     }
     std::vector<Setting> settings{{.path = "topology.regions", .value = listed(regions)}, of_pool("zones", listed(zones))};
     spread(3, settings);
+    if (product_of(cluster_).in_sync)  // The default socket buffers would throttle the replication between regions.
+      for (const char* buffer : {"inSync.receiveBuffer", "inSync.sendBuffer"}) settings.push_back(of_cluster(buffer, "0B"));
     add(say("spread the {broker}s over three regions by adding ") + *second + " and " + *third + ", which increases latency", std::move(settings));
   }
 

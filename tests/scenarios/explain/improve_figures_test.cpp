@@ -89,5 +89,13 @@ TEST(Improve, FindsTheNearestRegionsByTheirCoordinates) {
   EXPECT_TRUE(has(all, "three regions by adding ap-northeast-1 and ap-northeast-2"));
 }
 
+TEST(Improve, DoesNotThrottleKafkaBySpreadingItOverRegions) {
+  const auto all = improvements("kafka-three-zones", {{"faults.region-partition", "off"}});
+  const auto spread = std::ranges::find_if(all, [](const Improvement& one) { return one.what.find("three regions") != std::string::npos; });
+  ASSERT_NE(spread, all.end());
+  for (const char* key : {"cluster.inSync.receiveBuffer", "cluster.inSync.sendBuffer"})
+    EXPECT_EQ(std::ranges::count(spread->settings, std::string(key), &Setting::path), 1) << key;
+}
+
 }  // namespace improve_figures_test
 }  // namespace nines::scenarios
