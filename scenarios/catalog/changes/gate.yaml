@@ -192,6 +192,7 @@ emptyMeansAbsent:
            "/statefulset/*/tolerations", "/statefulset/*/affinity", "/statefulset/*/volumes", "/statefulset/*/initcontainers",
            "/values/*/resources", "/values/*/image", "/values/*/nodeselector", "/values/*/affinity"]
     except: ["/values/*/#", "/values/*configuration", "*/volumeclaimtemplates"]
+  - keys: ["/compose/services/#/volumes", "/compose/services/#/environment", "/compose/services/#/ports", "/compose/services/#/envfile"]
 
 # If a rule has `safe`, it holds only for these values.
 ignored:
@@ -239,7 +240,16 @@ preferences:
   - keys: ["/statefulset/*/podantiaffinity", "/kafka/*/podantiaffinity", "/kafkanodepool/*/podantiaffinity", "/rabbitmqcluster/*/podantiaffinity"]
 
 # Only clients and monitors use these ports of a container: Camunda, etcd, NATS, RabbitMQ, Redpanda's proxies and the search engines.
-clientPorts: ["26500", "8080", "9600", "2379", "4222", "8222", "5672", "15672", "15692", "8081", "8082", "9644", "9200"]
+clientPorts: ["26500", "8080", "9600", "2379", "4222", "8222", "5672", "15672", "15692", "8081", "8082", "9644", "9200",
+              "5671", "15671", "5551", "5552", "1883", "8883", "61613", "61614", "15674", "15675"]
+
+# The command-line clients that the images of the products contain.
+clientCommands: [kafka-topics, kafka-console-, kafka-configs, kafka-acls, kafka-ready, etcdctl, rabbitmqctl, rabbitmqadmin, zbctl]
+
+# These keys of a service that only runs such a client do not change what it does to the cluster.
+detailsOfClients:
+  - keys: ["/compose/services/#/dependson", "/compose/services/#/image/tag", "/compose/services/#/networks", "/compose/services/#/hostname",
+           "/compose/services/#/containername"]
 
 # A request must stay within its limit.
 safeToRaise:

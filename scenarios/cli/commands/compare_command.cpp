@@ -33,6 +33,7 @@
 #include "scenarios/compare/gate_rules.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -93,7 +94,33 @@ Exit refuse_lone_outline(const Arguments& arguments, const std::vector<Contender
   return Exit::scenario_invalid;
 }
 
+// Two versions of one file describe a new cluster if only the later one has servers. This fills both sides.
+bool add_first_cluster(const Arguments& arguments, Compared& compared) {
+  const std::vector<std::string>& operands = arguments.operands;
+  if (!arguments.gate || !arguments.gates.is_in_place || operands.size() != 2 || !compared.files.empty()) return false;
+  if (!std::ranges::all_of(operands, can_be_read_again)) return false;
+  const auto text = read_text(operands.front(), most_import_bytes);
+  if (!text || !has_only_other_programs({operands.front(), *text})) return false;
+  const auto loaded = [&](const std::string& operand) { return load(operand, embedded_catalogs(), arguments.settings, wanted_by(arguments)); };
+  if (const auto base = loaded(operands.front()); base || base.error().outlined) return false;
+  const auto head = loaded(operands.back());
+  Contender one{.source = std::nullopt, .side = {.name = operands.back(), .operand = operands.back(), .metrics = {}}};
+  if (head)
+    one.source = head->source;
+  else if (compares_outlines(arguments))
+    one.outlined = head.error().outlined;
+  if (!one.source && !one.outlined) return false;
+  const SharedBasis& basis = one.inputs().basis;
+  if (!basis || !gains_first_cluster({operands.front(), *text}, *basis)) return false;
+  compared.all = {one, one};
+  compared.all.front().side.name = compared.all.front().side.operand = operands.front();
+  compared.is_new = true;
+  compared.notes = {operands.front() + " has no brokers, so the cluster is treated as new."};
+  return true;
+}
+
 Exit add_contenders(const Arguments& arguments, Compared& compared) {
+  if (add_first_cluster(arguments, compared)) return Exit::fine;
   std::vector<Contender>& all = compared.all;
   for (const std::string& operand : arguments.operands) {
     Contender one;

@@ -13,7 +13,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/compare/files/change_rules.hpp"
+#include "scenarios/compare/files/compose_network.hpp"
 #include "scenarios/compare/files/image_changes.hpp"
+#include "scenarios/compare/files/kafka_listeners.hpp"
 #include "scenarios/compare/files/raw_differences.hpp"
 #include "scenarios/compare/files/reach.hpp"
 #include "scenarios/compare/files/safe_direction.hpp"
@@ -71,17 +73,21 @@ class SpotOwners {
 
 class Accountant {
  public:
-  // `release` is that of the brokers after the change. It may be assumed, or empty.
+  // `release` is that of the brokers after the change. It may be assumed, or empty. `most_brokers` is the
+  // size of the larger side, which may have brokers outside the files. It is 0 without a model.
   Accountant(const Basis& base, const Basis& head, std::string release, const Catalogs& catalogs,
-             Caution caution)
+             Caution caution, int most_brokers = 0)
       : base_(base),
         head_(head),
         release_(std::move(release)),
         caution_(caution),
+        most_brokers_(most_brokers),
         before_(raw_tree_of(base)),
         after_(raw_tree_of(head)),
         old_reach_(reach_of(before_, base.servers, mentions())),
         new_reach_(reach_of(after_, head.servers, mentions())),
+        newcomers_(caution == Caution::subject ? parts_of_new_clusters(before_, after_, base.servers)
+                                               : std::set<std::string>()),
         unique_(after_, caution == Caution::subject ? new_reach_.bystanders : std::set<std::string>()),
         differences_(raw_differences(before_, after_)),
         same_effect_(differences_, files(), release_, catalogs) {
@@ -102,6 +108,7 @@ class Accountant {
     if (!is_read_in_part && owners_.is_examined(one, read.judged)) return {judged, "the checks cover it"};
     if (unique_.is_taken(one)) return {may_matter, "its port is already in use"};
     if (is_apart) return {minor, "it belongs to another service"};
+    if (newcomers_.contains(one.part())) return {minor, "it belongs to a new cluster of another product"};
     if (is_single_copy(one)) return {may_matter, "it asks for only one copy"};
     if (is_obsolete(one, head_.release)) return {minor, "this release ignores it"};
     if (const ChangeRule* rule = lenient_rule_for(one); rule != nullptr && !is_selected_label(one))
@@ -136,6 +143,11 @@ class Accountant {
     if (is_declared_for_others(one)) return "it belongs to another service";
     if (is_removed_monitoring(one)) return "it changes only the monitoring";
     if (auto reason = why_unrelated_in_compose(one, files())) return reason;
+    if (is_detail_of_client(one)) return "the service is only a client of the cluster";
+    if (keeps_cluster_connected(one, files(), old_reach_, new_reach_))
+      return "the cluster's services still share a network";
+    if (changes_only_client_listeners(one, files(), brokers_in(one)))
+      return "it changes only how clients reach the cluster";
     // The logins and the ports of a store are part of the brokers' connection to it.
     const bool is_of_store = old_reach_.stores.contains(one.part()) || new_reach_.stores.contains(one.part());
     if (is_of_store && rule_for(change_rules().unrelated, one.key) == nullptr) return std::nullopt;
@@ -178,6 +190,19 @@ class Accountant {
            std::ranges::none_of(after_.children, names_it);
   }
 
+  // The command, the variables and the mounts of a client decide what it does to the cluster.
+  bool is_detail_of_client(const RawDifference& one) const {
+    return old_reach_.clients.contains(one.part()) && new_reach_.clients.contains(one.part()) &&
+           rule_for(change_rules().details_of_clients, one.key) != nullptr;
+  }
+
+  // How many brokers the cluster of the changed service has.
+  BrokerCount brokers_in(const RawDifference& one) const {
+    const bool is_alone = most_brokers_ <= 1 && is_only_server(one.part(), before_, base_, old_reach_) &&
+                          is_only_server(one.part(), after_, head_, new_reach_);
+    return is_alone ? BrokerCount::one : BrokerCount::several;
+  }
+
   bool is_bystander(const std::string& part) const {
     return (!before_.children.contains(part) || old_reach_.bystanders.contains(part)) &&
            (!after_.children.contains(part) || new_reach_.bystanders.contains(part));
@@ -186,8 +211,10 @@ class Accountant {
   const Basis &base_, &head_;
   std::string release_;
   Caution caution_;
+  int most_brokers_;
   RawTree before_, after_;
   BrokerReach old_reach_, new_reach_;
+  std::set<std::string> newcomers_;
   UniqueValues unique_;
   std::vector<RawDifference> differences_;
   SameEffect same_effect_;
@@ -292,7 +319,9 @@ std::vector<FileChange> file_changes(const Source& base, const Source& head, con
   const Basis &before = *base.inputs().basis, &after = *head.inputs().basis;
   if (before.digests == after.digests) return {};
   HeadPlaces places(base, head);
-  return changes_of({before, after, brokers_release(head), head.catalogs(), caution}, read,
+  const int most_brokers =
+      std::max(base.scenario().clusters.front().brokers, head.scenario().clusters.front().brokers);
+  return changes_of({before, after, brokers_release(head), head.catalogs(), caution, most_brokers}, read,
                     [&](const Place& place) { return places.of(place); });
 }
 
@@ -308,6 +337,19 @@ std::vector<FileChange> dangerous_settings(const Source& cluster) {
       std::identity());
   std::erase_if(changes, [](const FileChange& one) { return one.status != FileChange::Status::harmful; });
   return changes;
+}
+
+bool has_only_other_programs(const SourceFile& file) {
+  Basis basis;
+  basis.files = {file};
+  const RawTree root = raw_tree_of(basis);
+  return had_no_servers(root, root, {});
+}
+
+bool gains_first_cluster(const SourceFile& before, const Basis& after) {
+  Basis base;
+  base.files = {before};
+  return had_no_servers(raw_tree_of(base), raw_tree_of(after), after.servers);
 }
 
 std::vector<FileChange> stray_changes(const SourceFile& before, const SourceFile& after, Caution caution) {

@@ -58,6 +58,11 @@ std::vector<FileChange> outlined_changes(const Inputs& base, const Inputs& head)
 // The settings of a new cluster that would be harmful as a change. It needs have_files().
 std::vector<FileChange> dangerous_settings(const Source& cluster);
 
+// Whether the file has services or workloads, and none of them looks like a part of a cluster.
+bool has_only_other_programs(const SourceFile& file);
+// Whether none of these programs can have become a server of `after` either, so that the cluster is new.
+bool gains_first_cluster(const SourceFile& before, const Basis& after);
+
 // The changes of a file that belongs to no cluster. A text is empty if that side lacks the file.
 std::vector<FileChange> stray_changes(const SourceFile& before, const SourceFile& after, Caution caution);
 

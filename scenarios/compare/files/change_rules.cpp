@@ -66,7 +66,9 @@ ChangeRules read_change_rules() {
           .moved_images = rules_below(root, "movedImages"),
           .safe_values = rules_below(root, "safeValues"),
           .preferences = rules_below(root, "preferences"),
+          .details_of_clients = rules_below(root, "detailsOfClients"),
           .client_ports = texts_below(root, "clientPorts"),
+          .client_commands = texts_below(root, "clientCommands"),
           .supporting_images = texts_below(root, "supportingImages"),
           .subject_words = texts_below(root, "subjectWords"),
           .subject_resources = texts_below(root, "subjectResources")};

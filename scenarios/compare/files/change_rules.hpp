@@ -26,7 +26,8 @@ struct ChangeRules {
       may_be_added, minor, configure_no_program;
   ChangeRuleList renamed, quantities, safe_to_raise, safe_to_add, unrelated, have_areas, other_areas;
   ChangeRuleList defaults, empty_means_absent, ignored, moved_images, safe_values, preferences;
-  std::vector<std::string> client_ports, supporting_images, subject_words, subject_resources;
+  ChangeRuleList details_of_clients;
+  std::vector<std::string> client_ports, client_commands, supporting_images, subject_words, subject_resources;
 };
 
 const ChangeRules& change_rules();

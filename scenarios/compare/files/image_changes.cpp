@@ -95,10 +95,22 @@ bool may_refuse_earlier_patch(const RawDifference& one, const RawTree& root) {
   return software.is_zeebe() || software.is_search_engine();
 }
 
+// An image without a tag is the latest one, unless a chart or a patch supplies the tag.
+std::optional<std::string> tag_in(const RawDifference& one, const RawTree& root) {
+  const bool is_omitted =
+      one.key == "/compose/services/#/image/tag/" && one.find_in(root) == nullptr &&
+      only_value(tree_below(one.find_in(root, 1), {"repository"})).value_or("$").find_first_of("$@") ==
+          std::string::npos;
+  return is_omitted ? "latest" : only_value(one.find_in(root));
+}
+
 std::optional<std::string> why_tag_is_harmless(const RawDifference& one, const ComparedFiles& files) {
-  const auto old_text = only_value(one.find_in(files.before)), text = only_value(one.find_in(files.after));
+  const auto old_text = tag_in(one, files.before), text = tag_in(one, files.after);
   if (!old_text || !text) return std::nullopt;
-  const ImageTag was(*old_text), is(*text);
+  if (*old_text == *text) return "the value is the default";
+  if (tag_without_console(*old_text) == tag_without_console(*text))
+    return "it changes only whether the image has a web console";
+  const ImageTag was(tag_without_console(*old_text)), is(tag_without_console(*text));
   if (is.numbers.size() < 2 || was.numbers.size() != is.numbers.size()) return std::nullopt;
   if (was.numbers == is.numbers && is.numbers.size() < 3 && may_refuse_earlier_patch(one, files.after))
     return std::nullopt;
@@ -114,6 +126,13 @@ std::optional<std::string> why_tag_is_harmless(const RawDifference& one, const C
 }
 
 }  // namespace
+
+std::string tag_without_console(std::string tag) {
+  if (tag == "management") return "latest";
+  for (const std::string_view word : {"-management", "management-"})
+    if (const std::size_t at = tag.find(word); at != std::string::npos) return tag.erase(at, word.size());
+  return tag;
+}
 
 bool has_container_of_product(const RawTree* containers) {
   const auto runs_brokers = [](const auto& entry) {

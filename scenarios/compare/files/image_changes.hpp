@@ -13,4 +13,7 @@ std::optional<std::string> why_image_is_harmless(const RawDifference& one, const
 
 bool has_container_of_product(const RawTree* containers);  // `containers` may be null.
 
+// RabbitMQ's tag "4.1-management" is the image "4.1" with the plugin for the web console switched on.
+std::string tag_without_console(std::string tag);
+
 }  // namespace nines::scenarios

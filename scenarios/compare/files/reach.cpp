@@ -21,6 +21,8 @@ struct PartFacts {
   bool has_image = false;
   bool is_of_cluster = false;
   bool is_store = false;
+  bool is_search_engine = false;
+  const KnownProduct* product = nullptr;  // The product whose image the part runs.
   std::set<std::string> names{};  // Its own name, and those of its volumes and of the pods that it selects.
   std::set<std::string> mentions{};  // The words in its values that can make another part one of the cluster.
   std::set<std::string> other_mentions{};
@@ -61,8 +63,12 @@ void collect_facts(const RawTree& tree, const std::string& above, const KeyPath&
       (is_shared_by_host ? part.mentions : part.names).insert(value.text.substr(0, value.text.find(':')));
     if (above == "image" && tree.word == "repository") {
       part.has_image = true;
-      part.is_of_cluster = part.is_of_cluster || serves_cluster(value.text);
       const Software software = software_of_image(image_of(value.text));
+      if (software.product != nullptr) part.product = software.product;
+      if (software.is_search_engine())
+        part.is_search_engine = true;
+      else
+        part.is_of_cluster = part.is_of_cluster || serves_cluster(value.text);
       part.is_store = part.is_store || software.is_coordinator || software.is_search_engine();
     }
   }
@@ -85,12 +91,28 @@ void collect_selected_labels(const RawTree& tree, std::set<std::string>& labels)
   }
 }
 
+std::string name_of_part(const std::string& key) { return key.substr(key.find(' ') + 1); }
+
+// Only Camunda stores data in a search engine. Servers of an unknown product may be Camunda's.
+bool may_use_search_engine(const std::vector<PartFacts>& parts, const std::vector<std::string>& servers) {
+  const auto runs_other_product = [&](const std::string& server) {
+    return std::ranges::any_of(parts, [&](const PartFacts& part) {
+      return part.product != nullptr && name_of_part(part.key) == server;
+    });
+  };
+  const auto is_of_camunda = [](const PartFacts& part) {
+    return part.key == "values" || Software{.product = part.product}.is_zeebe();
+  };
+  return servers.empty() || !std::ranges::all_of(servers, runs_other_product) ||
+         std::ranges::any_of(parts, is_of_camunda);
+}
+
 std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std::string>& servers,
                                       Mentions mentions) {
   std::vector<PartFacts> parts;
   for (const auto& [key, tree] : root.children) {
     PartFacts& part = parts.emplace_back(PartFacts{.key = key, .kind = kind_of_part(key, tree.word)});
-    const std::string name = key.substr(key.find(' ') + 1);
+    const std::string name = name_of_part(key);
     part.names.insert(name);
     part.is_of_cluster = std::ranges::count(servers, name) > 0;
     collect_facts(tree, "", KeyPath().below(key, tree), mentions, part);
@@ -104,6 +126,8 @@ std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std
                                rule_for(change_rules().configure_no_program, pattern_key) == nullptr;
     part.is_of_cluster = part.is_of_cluster || is_unknown_program || may_configure;
   }
+  if (mentions == Mentions::all || may_use_search_engine(parts, servers))
+    for (PartFacts& part : parts) part.is_of_cluster = part.is_of_cluster || part.is_search_engine;
   return parts;
 }
 
@@ -122,6 +146,35 @@ void follow_mentions(std::vector<PartFacts>& parts) {
       for (PartFacts* named : std::exchange(by_name[word], {}))
         if (!std::exchange(named->is_of_cluster, true)) todo.push_back(named);
   }
+}
+
+// A server can run the client too, but then it has a port, or another service names it.
+bool runs_only_client(const PartFacts& part, const RawTree& service, const std::vector<PartFacts>& parts) {
+  const auto runs = [&](const std::string& client) {
+    return contains_text(tree_below(&service, {"command"}), client) ||
+           contains_text(tree_below(&service, {"entrypoint"}), client);
+  };
+  const auto names_it = [&](const PartFacts& other) {
+    return &other != &part && other.mentions.contains(name_of_part(part.key));
+  };
+  return part.product != nullptr && service.word == compose_service_word &&
+         std::ranges::any_of(change_rules().client_commands, runs) &&
+         tree_below(&service, {"ports"}) == nullptr && !contains_text(&service, "listen") &&
+         std::ranges::none_of(parts, names_it);
+}
+
+// A mount of a single file, such as "./shop.yml:/etc/shop.yml", holds no data of a server.
+bool may_store_data(const RawTree& program) {
+  if (program.word != compose_service_word) return contains_text(&program, "volume");
+  const RawTree* mounts = tree_below(&program, {"volumes"});
+  const auto is_folder = [](const RawValue& mount) {
+    return mount.text.find('.', mount.text.rfind('/') + 2) == std::string::npos;
+  };
+  return mounts != nullptr && (!mounts->children.empty() || std::ranges::any_of(mounts->values, is_folder));
+}
+
+bool shares_name(const PartFacts& one, const PartFacts& other) {
+  return std::ranges::any_of(one.names, [&](const std::string& name) { return other.names.contains(name); });
 }
 
 }  // namespace
@@ -147,6 +200,7 @@ BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& server
   std::set<std::string> mentioned;
   for (const PartFacts& part : parts) {
     if (part.is_store) reach.stores.insert(part.key);
+    if (runs_only_client(part, root.children.at(part.key), parts)) reach.clients.insert(part.key);
     if (part.is_of_cluster && part.kind == PartFacts::Kind::program)
       for (const auto* names : {&part.mentions, &part.other_mentions, &part.networks})
         reach.used_names.insert(names->begin(), names->end());
@@ -161,6 +215,66 @@ BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& server
         std::ranges::all_of(part.names, is_mentioned))
       reach.bystanders.insert(part.key);
   return reach;
+}
+
+bool is_only_server(const std::string& part, const RawTree& root, const Basis& basis,
+                    const BrokerReach& reach) {
+  const auto product_of_service = [&](const std::string& key) -> const KnownProduct* {
+    const auto service = root.children.find(key);
+    if (service == root.children.end()) return nullptr;
+    const auto repository = only_value(tree_below(&service->second, {"image", "repository"}));
+    return software_of_image(image_of(repository.value_or(""))).product;
+  };
+  const KnownProduct* own = product_of_service(part);
+  const auto may_be_peer = [&](const std::string& server) {
+    const std::string key = "service " + server;
+    const KnownProduct* product = product_of_service(key);
+    return key != part && !reach.clients.contains(key) && (product == own || product == nullptr);
+  };
+  const bool is_scaled = own != nullptr && (tree_below(&root.children.at(part), {"scale"}) != nullptr ||
+                                            tree_below(&root.children.at(part), {"deploy"}) != nullptr);
+  return own != nullptr && !is_scaled && !basis.servers.empty() &&
+         std::ranges::none_of(basis.servers, may_be_peer);
+}
+
+std::set<std::string> parts_of_new_clusters(const RawTree& before, const RawTree& after,
+                                            const std::vector<std::string>& servers) {
+  std::vector<PartFacts> earlier = facts_of_parts(before, servers, Mentions::of_subject);
+  follow_mentions(earlier);
+  const auto is_unknown_server = [&](const PartFacts& part) {
+    return part.kind == PartFacts::Kind::program && part.product == nullptr &&
+           std::ranges::count(servers, name_of_part(part.key)) > 0;
+  };
+  if (servers.empty() || std::ranges::any_of(earlier, is_unknown_server)) return {};
+  std::vector<PartFacts> added = facts_of_parts(after, {}, Mentions::of_subject);
+  std::erase_if(added, [&](const PartFacts& part) {
+    const auto is_related = [&](const PartFacts& old) {
+      return old.is_of_cluster &&
+             (shares_name(part, old) || (part.product != nullptr && part.product == old.product));
+    };
+    return before.children.contains(part.key) || part.kind != PartFacts::Kind::program ||
+           std::ranges::any_of(earlier, is_related);
+  });
+  for (PartFacts& part : added) part.is_of_cluster = part.product != nullptr;
+  follow_mentions(added);
+  std::set<std::string> keys;
+  for (const PartFacts& part : added)
+    if (part.is_of_cluster) keys.insert(part.key);
+  return keys;
+}
+
+bool had_no_servers(const RawTree& before, const RawTree& after, const std::vector<std::string>& servers) {
+  const auto is_no_server = [&](const PartFacts& part) {
+    const RawTree& tree = before.children.at(part.key);
+    if (part.key == "file") return tree.children.empty() && tree.values.empty();
+    if (part.kind == PartFacts::Kind::other) return part.key == "compose" || tree.word == "namespace";
+    // A server with a private image may have been replaced by one with another name.
+    const bool is_replaced = !after.children.contains(part.key) && may_store_data(tree);
+    return !part.is_of_cluster && !is_replaced;
+  };
+  std::vector<PartFacts> parts = facts_of_parts(before, servers, Mentions::of_subject);
+  return std::ranges::all_of(parts, is_no_server) &&
+         std::ranges::count(parts, PartFacts::Kind::program, &PartFacts::kind) > 0;
 }
 
 }  // namespace nines::scenarios

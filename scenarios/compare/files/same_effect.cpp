@@ -74,6 +74,19 @@ bool is_empty_section(const RawDifference& one, const ComparedFiles& files) {
          is_empty(files.before) && is_empty(files.after);
 }
 
+// The API server converts a custom resource between its versions. "v1alpha2" comes before "v1beta1" and "v1".
+bool is_later_api_version(const RawDifference& one) {
+  if (one.steps.size() != 2 || one.steps[1] != "apiVersion" || one.was.size() != 1 || one.is.size() != 1)
+    return false;
+  const std::string &was = one.was.front().text, &is = one.is.front().text;
+  const std::string group = was.substr(0, was.find('/') + 1);
+  if (group.find('.') == std::string::npos || !is.starts_with(group + 'v')) return false;
+  const auto rank = [](const std::string& version) {
+    return version.find_first_of("ab", version.find('/')) == std::string::npos ? version + '~' : version;
+  };
+  return rank(was) < rank(is);
+}
+
 // The charts of 8.5 to 8.7 read the gateway's values under both names.
 bool follows_renamed_gateway(const RawDifference& one, const ComparedFiles& files,
                              const std::string& release) {
@@ -148,6 +161,7 @@ std::optional<std::string> SameEffect::reason_for(const RawDifference& one) cons
   if (is_other_notation(one)) return "it is the same amount";
   if (is_default(one, files_)) return "the value is the default";
   if (is_empty_section(one, files_)) return "the section is empty";
+  if (is_later_api_version(one)) return "it is the same resource in a later version of its API";
   if (is_ignored(one, files_.head)) return "this release ignores it";
   if (renamed_.contains(&one) || follows_renamed_gateway(one, files_, release_))
     return "the setting keeps its value under another name";

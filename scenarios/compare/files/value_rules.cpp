@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "scenarios/compare/files/image_changes.hpp"
 #include "scenarios/import/values.hpp"
 #include "scenarios/text/release.hpp"
 
@@ -23,7 +24,7 @@ bool gives_up(const ChangeRule& rule, const std::string& was, const std::string&
 
 // What is left of a tag without its numbers and its digest, such as "-management".
 std::string variant_of_tag(const std::string& tag) {
-  std::string variant = tag.substr(0, tag.find('@'));
+  std::string variant = tag_without_console(tag.substr(0, tag.find('@')));
   std::erase_if(variant, [](unsigned char c) { return std::isdigit(c) != 0 || c == '.'; });
   return variant;
 }

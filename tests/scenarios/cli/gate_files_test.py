@@ -93,6 +93,19 @@ class Differences(Folder):
         self.change(0, ETCD, closed, "--enforce", *self.proposed())
         self.assertNotIn("no less safe", self.said)
 
+    def test_a_file_that_gains_its_first_broker_is_a_new_cluster(self):
+        shop = 'services:\n  store: {image: "shop:1", volumes: ["./shop.yml:/etc/shop.yml"]}\n'
+        self.change(0, shop, COMPOSE, "--enforce")
+        self.assertIn("the cluster is new", self.said)
+        self.change(5, shop, COMPOSE.replace("etcd --", "etcd --unsafe-no-fsync --"), "--enforce")
+        private = COMPOSE.replace("etcd:v3.6.4", "own:1").replace("command: etcd --data-dir /data, ", "")
+        for before, after in ((shop, shop + "# No broker.\n"), (COMPOSE, shop), ("services: [", COMPOSE),
+                              (private, COMPOSE), (private.replace("keys:", "store:"), COMPOSE)):
+            self.write({"old.yaml": before, "new.yaml": after})
+            command = [os.environ["NINES"], "compare", "old.yaml", "new.yaml", "--policy", "safety", "--in-place"]
+            done = subprocess.run(command, cwd=self.folder, capture_output=True, check=False)
+            self.assertEqual(done.returncode, 3, before)
+
     def test_a_longer_retention_passes_without_figures_if_it_fits_the_disks(self):
         bus = """{apiVersion: nines/v1, kind: Scenario, metadata: {name: bus},
   topology: {regions: [{name: us-east-1, zones: [a, b, c]}],

@@ -407,4 +407,101 @@ TEST(Subject, AVendorsTagIsJudgedAsTheReleaseThatItStandsFor) {
   EXPECT_EQ(gravest(with_tag("7.6.1"), with_tag("7.7.0-ubi")), may_matter);
 }
 
+constexpr const char* lone_kafka = R"(services:
+  log:
+    image: apache/kafka:4.1.0
+    ports: ["9094:9094"]
+    healthcheck: {test: [CMD, "true"]}
+    environment:
+      KAFKA_NODE_ID: 1
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@log:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: VOTES
+      KAFKA_INTER_BROKER_LISTENER_NAME: INSIDE
+      KAFKA_LISTENERS: INSIDE://:9092,VOTES://:9093,OUTSIDE://:9094
+      KAFKA_ADVERTISED_LISTENERS: INSIDE://log:9092,OUTSIDE://localhost:9094
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: INSIDE:PLAINTEXT,VOTES:PLAINTEXT,OUTSIDE:PLAINTEXT
+  topics:
+    image: apache/kafka:4.0.0
+    command: kafka-topics.sh --create --topic orders --bootstrap-server log:9092
+    depends_on: {log: {condition: service_started}}
+)";
+
+TEST(GateSubject, AListenerOfKafkaMattersOnlyIfTheServersUseIt) {
+  const std::string spread = with(lone_kafka, "1@log:9093", "1@log:9093,2@two.example:9093,3@three.example:9093");
+  const std::string with_file = with(lone_kafka, "    ports:", "    env_file: more.env\n    ports:");
+  expect_all(minor, {{lone_kafka, "localhost:9094", "log.example:9094"},
+                     {lone_kafka, "INSIDE://log:", "INSIDE://localhost:"},
+                     {lone_kafka, "9094:9094", "19094:9094"},
+                     {spread.c_str(), "localhost:9094", "log.example:9094"}});
+  expect_all(may_matter, {{lone_kafka, "VOTES://:9093", "VOTES://:9095"},
+                          {lone_kafka, "OUTSIDE://:9094", "OUTSIDE://:9092"},
+                          {lone_kafka, ",OUTSIDE:PLAINTEXT", ""},
+                          {lone_kafka, "INSIDE:PLAINTEXT", "INSIDE:SSL"},
+                          {lone_kafka, "NAME: INSIDE", "NAME: MISSING"},
+                          {with_file.c_str(), "localhost:9094", "log.example:9094"},
+                          {spread.c_str(), "INSIDE://log:", "INSIDE://localhost:"},
+                          {spread.c_str(), "NAME: INSIDE", "NAME: OUTSIDE"},
+                          {spread.c_str(), "9094:9094", "19094:9094"}});
+}
+
+TEST(GateSubject, AClientInTheProductsImageMattersOnlyByWhatItRuns) {
+  expect_all(minor, {{lone_kafka, "service_started", "service_healthy"}, {lone_kafka, "4.0.0", "latest"}});
+  expect_all(may_matter, {{lone_kafka, "--create", "--delete"}});
+  const std::string named = with(lone_kafka, "1@log:9093", "1@log:9093,2@topics:9093");
+  EXPECT_EQ(gravest(named, with(named, "4.0.0", "latest")), may_matter);
+}
+
+TEST(GateSubject, NetworksMayChangeWhileTheClustersServicesShareOne) {
+  const auto joining = [](const std::string& text, const std::string& image, const std::string& names) {
+    return with(text, "    image: " + image, "    networks: " + names + "\n    image: " + image);
+  };
+  const std::string plain = with(project, "  prepare:", "  # ");
+  const std::string declared = plain + "networks: {inner: {driver: bridge}, outer: {external: true}}\n";
+  const auto both = [&](const std::string& names) { return joining(joining(declared, "camunda", names), "elastic", names); };
+  EXPECT_EQ(gravest(plain, plain + "networks: {default: {driver: bridge}}\n"), minor);
+  EXPECT_EQ(gravest(declared, both("[inner]")), minor);
+  EXPECT_EQ(gravest(both("[inner]"), both("{inner: {}, outer: {}}")), minor);
+  EXPECT_EQ(gravest(declared, joining(declared, "camunda", "[inner]")), may_matter);
+  EXPECT_EQ(gravest(both("[inner, outer]"), both("[inner]")), may_matter);
+  EXPECT_EQ(gravest(declared, both("[missing]")), may_matter);
+  EXPECT_EQ(gravest(both("{inner: {aliases: [a]}}"), both("[inner]")), may_matter);
+  EXPECT_EQ(gravest(both("[inner]"), with(both("[inner]"), "driver: bridge", "internal: true")), may_matter);
+  EXPECT_EQ(gravest(both("[inner]"), with(both("[inner]"), "inner: {driver: bridge}, ", "")), may_matter);
+}
+
+TEST(GateSubject, ANewClusterOfAnotherProductIsCheckedOnlyForDangerousSettings) {
+  const auto adding = [](const std::string& services) { return with(project, "  blog:", services + "\n  blog:"); };
+  const std::string keeper = "  keeper: {image: 'zookeeper:3.8.1'}";
+  const std::string log = "\n  log: {image: 'confluentinc/cp-kafka:7.4.1', environment: {KAFKA_ZOOKEEPER_CONNECT: 'keeper:2181'}}";
+  EXPECT_EQ(gravest(project, adding(keeper + log)), minor);
+  EXPECT_EQ(gravest(project, adding(keeper + log), Caution::all_changes), may_matter);
+  EXPECT_EQ(gravest(adding(keeper + log), project), may_matter);
+  EXPECT_EQ(gravest(project, adding(keeper)), may_matter);
+  EXPECT_EQ(gravest(project, adding("  keys: {image: 'etcd:v3.6.4', command: etcd --unsafe-no-fsync}")), harmful);
+  EXPECT_EQ(gravest(project, adding("  keys: {image: 'etcd:v3.6.4', volumes: ['records:/data']}")), may_matter);
+}
+
+TEST(GateSubject, ASearchEngineBelongsOnlyToACamundaOrToBrokersThatNameIt) {
+  const std::string beside = lone_kafka + std::string("  index: {image: 'elasticsearch:8.17.4'}\n");
+  const std::string named = with(beside, "KAFKA_NODE_ID: 1", "KAFKA_NODE_ID: 1\n      SINK: index:9200");
+  const std::string unnamed = with(project, "http://index:9200", "${ADDRESS}");
+  EXPECT_EQ(gravest(beside, with(beside, "8.17.4", "9.0.0")), minor);
+  EXPECT_EQ(gravest(named, with(named, "8.17.4", "9.0.0")), may_matter);
+  EXPECT_EQ(gravest(unnamed, with(unnamed, "8.17.4", "9.0.0")), may_matter);
+}
+
+TEST(GateSubject, AnotherNotationOfAServiceOrAResourceHasNoEffect) {
+  const char* jobs = "services:\n  jobs:\n    image: rabbitmq\n";
+  expect_all(minor, {{jobs, "rabbitmq", "rabbitmq:latest"},
+                     {jobs, "rabbitmq", "rabbitmq:management"},
+                     {jobs, "    image", "    volumes:\n    image"},
+                     {kafka, "io/v1beta2", "io/v1"}});
+  expect_all(judged, {{queues, "4.2.1", "4.2.2-management"}});
+  expect_all(may_matter, {{jobs, "rabbitmq", "rabbitmq:3-management"},
+                          {jobs, "    image", "    entrypoint: []\n    image"},
+                          {kafka, "io/v1beta2", "io/v1beta1"},
+                          {etcd, "apps/v1", "apps/v2"}});
+}
+
 }  // namespace nines::scenarios::subject_test
