@@ -248,8 +248,7 @@ clientCommands: [kafka-topics, kafka-console-, kafka-configs, kafka-acls, kafka-
 
 # These keys of a service that only runs such a client do not change what it does to the cluster.
 detailsOfClients:
-  - keys: ["/compose/services/#/dependson", "/compose/services/#/image/tag", "/compose/services/#/networks", "/compose/services/#/hostname",
-           "/compose/services/#/containername"]
+  - keys: ["/compose/services/#/dependson", "/compose/services/#/image/tag", "/compose/services/#/networks"]
 
 # A request must stay within its limit.
 safeToRaise:
@@ -261,7 +260,7 @@ safeToRaise:
     why: it only gives the brokers more time
   - keys: [/statefulset/spec/minreadyseconds]
     why: it only makes an update wait longer for each pod
-  - keys: ["*/jetstream/maxfile*", "*quotabackendbytes"]   # NATS, etcd
+  - keys: ["*/jetstream/maxfile*", "*quotabackendbytes", "/compose/services/#/ulimits"]   # NATS, etcd, Compose
     why: it only adds headroom
 
 safeToAdd:

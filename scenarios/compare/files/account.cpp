@@ -16,6 +16,7 @@
 #include "scenarios/compare/files/compose_network.hpp"
 #include "scenarios/compare/files/image_changes.hpp"
 #include "scenarios/compare/files/kafka_listeners.hpp"
+#include "scenarios/compare/files/new_topics.hpp"
 #include "scenarios/compare/files/raw_differences.hpp"
 #include "scenarios/compare/files/reach.hpp"
 #include "scenarios/compare/files/safe_direction.hpp"
@@ -144,6 +145,7 @@ class Accountant {
     if (is_removed_monitoring(one)) return "it changes only the monitoring";
     if (auto reason = why_unrelated_in_compose(one, files())) return reason;
     if (is_detail_of_client(one)) return "the service is only a client of the cluster";
+    if (only_creates_topics(one)) return "the service only creates topics";
     if (keeps_cluster_connected(one, files(), old_reach_, new_reach_))
       return "the cluster's services still share a network";
     if (changes_only_client_listeners(one, files(), brokers_in(one)))
@@ -175,8 +177,22 @@ class Accountant {
         one.key.starts_with("/compose/volumes/") || one.key.starts_with("/compose/networks/");
     if (!is_declared || head_.servers.empty() || one.steps.size() < 3 || one.steps[2] == "default")
       return false;
-    if (one.steps.size() > 3 && !one.is.empty() && !one.key.ends_with("/driver/")) return false;
+    const bool is_own_name = one.steps.size() == 4 && one.key.ends_with("/name/") && !may_name_used_one(one);
+    if (one.steps.size() > 3 && !one.is.empty() && !one.key.ends_with("/driver/") && !is_own_name)
+      return false;
     return !old_reach_.used_names.contains(one.steps[2]) && !new_reach_.used_names.contains(one.steps[2]);
+  }
+
+  // Docker knows a volume or a network by its `name`, or else as PROJECT_KEY. An external one is just KEY.
+  bool may_name_used_one(const RawDifference& one) const {
+    const std::string name = only_value(one.find_in(after_)).value_or("$");
+    const auto may_be_it = [&](const auto& declared) {
+      if (!new_reach_.used_names.contains(declared.first)) return false;
+      const std::string own = only_value(tree_below(&declared.second, {"name"})).value_or(declared.first);
+      return own.find('$') != std::string::npos || name == own || name.ends_with('_' + own);
+    };
+    return name.find('$') != std::string::npos ||
+           std::ranges::any_of(one.find_in(after_, 2)->children, may_be_it);
   }
 
   // The brokers may reach each other through any other Service, even if they compute its name.
@@ -194,6 +210,17 @@ class Accountant {
   bool is_detail_of_client(const RawDifference& one) const {
     return old_reach_.clients.contains(one.part()) && new_reach_.clients.contains(one.part()) &&
            rule_for(change_rules().details_of_clients, one.key) != nullptr;
+  }
+
+  bool only_creates_topics(const RawDifference& one) const {
+    const bool is_client = new_reach_.clients.contains(one.part()) &&
+                           (one.is_of_whole_part() || old_reach_.clients.contains(one.part()));
+    const auto is_server = [&](const std::string& name) {
+      return !new_reach_.clients.contains("service " + name);
+    };
+    const bool has_one_broker = most_brokers_ <= 1 && std::ranges::count_if(head_.servers, is_server) == 1;
+    return is_client &&
+           adds_only_topics(one, after_, has_one_broker ? BrokerCount::one : BrokerCount::several);
   }
 
   // How many brokers the cluster of the changed service has.

@@ -51,7 +51,9 @@ bool share_network(const NetworkNames& one, const NetworkNames& other) {
 // Servers outside the files can be on a network that is not plain, so no service may leave such a network.
 // It may join one only in addition to a plain one.
 bool stays_connected(const JoinedNetworks& before, const JoinedNetworks& after, const ComparedFiles& files) {
-  for (const auto& [service, old_names] : before) {
+  for (const auto& entry : before) {
+    const std::string& service = entry.first;
+    const NetworkNames& old_names = entry.second;
     if (!after.contains(service)) return false;
     const NetworkNames& names = after.at(service);
     const auto may_leave = [&](const std::string& name) {

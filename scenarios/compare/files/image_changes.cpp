@@ -108,9 +108,9 @@ std::optional<std::string> why_tag_is_harmless(const RawDifference& one, const C
   const auto old_text = tag_in(one, files.before), text = tag_in(one, files.after);
   if (!old_text || !text) return std::nullopt;
   if (*old_text == *text) return "the value is the default";
-  if (tag_without_console(*old_text) == tag_without_console(*text))
-    return "it changes only whether the image has a web console";
-  const ImageTag was(tag_without_console(*old_text)), is(tag_without_console(*text));
+  const std::string plain = tag_without_new_console(*old_text, *text);
+  if (*old_text == plain) return "it only adds the web console";
+  const ImageTag was(*old_text), is(plain);
   if (is.numbers.size() < 2 || was.numbers.size() != is.numbers.size()) return std::nullopt;
   if (was.numbers == is.numbers && is.numbers.size() < 3 && may_refuse_earlier_patch(one, files.after))
     return std::nullopt;
@@ -127,7 +127,8 @@ std::optional<std::string> why_tag_is_harmless(const RawDifference& one, const C
 
 }  // namespace
 
-std::string tag_without_console(std::string tag) {
+std::string tag_without_new_console(const std::string& earlier, std::string tag) {
+  if (earlier.find("management") != std::string::npos) return tag;
   if (tag == "management") return "latest";
   for (const std::string_view word : {"-management", "management-"})
     if (const std::size_t at = tag.find(word); at != std::string::npos) return tag.erase(at, word.size());

@@ -93,18 +93,22 @@ void collect_selected_labels(const RawTree& tree, std::set<std::string>& labels)
 
 std::string name_of_part(const std::string& key) { return key.substr(key.find(' ') + 1); }
 
-// Only Camunda stores data in a search engine. Servers of an unknown product may be Camunda's.
-bool may_use_search_engine(const std::vector<PartFacts>& parts, const std::vector<std::string>& servers) {
-  const auto runs_other_product = [&](const std::string& server) {
+// Whether there are servers, and the image of each shows its product.
+bool are_products_known(const std::vector<PartFacts>& parts, const std::vector<std::string>& servers) {
+  const auto is_known = [&](const std::string& server) {
     return std::ranges::any_of(parts, [&](const PartFacts& part) {
       return part.product != nullptr && name_of_part(part.key) == server;
     });
   };
+  return !servers.empty() && std::ranges::all_of(servers, is_known);
+}
+
+// Only Camunda stores data in a search engine. Servers of an unknown product may be Camunda's.
+bool may_use_search_engine(const std::vector<PartFacts>& parts, const std::vector<std::string>& servers) {
   const auto is_of_camunda = [](const PartFacts& part) {
     return part.key == "values" || Software{.product = part.product}.is_zeebe();
   };
-  return servers.empty() || !std::ranges::all_of(servers, runs_other_product) ||
-         std::ranges::any_of(parts, is_of_camunda);
+  return !are_products_known(parts, servers) || std::ranges::any_of(parts, is_of_camunda);
 }
 
 std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std::string>& servers,
@@ -241,11 +245,7 @@ std::set<std::string> parts_of_new_clusters(const RawTree& before, const RawTree
                                             const std::vector<std::string>& servers) {
   std::vector<PartFacts> earlier = facts_of_parts(before, servers, Mentions::of_subject);
   follow_mentions(earlier);
-  const auto is_unknown_server = [&](const PartFacts& part) {
-    return part.kind == PartFacts::Kind::program && part.product == nullptr &&
-           std::ranges::count(servers, name_of_part(part.key)) > 0;
-  };
-  if (servers.empty() || std::ranges::any_of(earlier, is_unknown_server)) return {};
+  if (!are_products_known(earlier, servers)) return {};
   std::vector<PartFacts> added = facts_of_parts(after, {}, Mentions::of_subject);
   std::erase_if(added, [&](const PartFacts& part) {
     const auto is_related = [&](const PartFacts& old) {

@@ -76,8 +76,10 @@ std::optional<std::string> why_value_is_safe(const RawDifference& one, const Com
     return std::ranges::count(rule->safe, value) > 0;
   };
   // A service that is meant to run once, for example to format a volume, must not be started again.
+  // Such a service publishes no port.
   const bool may_run_once =
       one.key.ends_with("/restart/") && !is_safe(files.before) &&
+      tree_below(one.find_in(files.after, 1), {"ports"}) == nullptr &&
       std::ranges::count(files.head.servers, one.part().substr(one.part().find(' ') + 1)) == 0;
   return is_safe(files.after) && !may_run_once ? std::optional(rule->why) : std::nullopt;
 }

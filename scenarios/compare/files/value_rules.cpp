@@ -24,7 +24,7 @@ bool gives_up(const ChangeRule& rule, const std::string& was, const std::string&
 
 // What is left of a tag without its numbers and its digest, such as "-management".
 std::string variant_of_tag(const std::string& tag) {
-  std::string variant = tag_without_console(tag.substr(0, tag.find('@')));
+  std::string variant = tag.substr(0, tag.find('@'));
   std::erase_if(variant, [](unsigned char c) { return std::isdigit(c) != 0 || c == '.'; });
   return variant;
 }
@@ -142,7 +142,8 @@ bool is_single_copy(const RawDifference& one) {
 bool is_of_release(const RawDifference& one, const Basis& base, const Basis& head) {
   const auto is_step = [&](const std::string& from, const std::string& to) {
     return from != to && names_release(one.was, from) && names_release(one.is, to) &&
-           variant_of_tag(one.was.front().text) == variant_of_tag(one.is.front().text);
+           variant_of_tag(one.was.front().text) ==
+               variant_of_tag(tag_without_new_console(one.was.front().text, one.is.front().text));
   };
   if (base.limits.empty() != head.limits.empty()) return false;  // No step compares these releases.
   // A vendor may number its tags differently, as Confluent does. The import has read the release from them.

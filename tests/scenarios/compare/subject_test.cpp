@@ -452,6 +452,35 @@ TEST(GateSubject, AClientInTheProductsImageMattersOnlyByWhatItRuns) {
   EXPECT_EQ(gravest(named, with(named, "4.0.0", "latest")), may_matter);
 }
 
+TEST(GateSubject, AClientMayCreateTopicsWithEnoughReplicas) {
+  const std::string alone = std::string(lone_kafka).substr(0, std::string(lone_kafka).find("  topics:"));
+  const std::string spread = with(alone, "1@log:9093", "1@log:9093,2@two.example:9093,3@three.example:9093");
+  const auto client = [](const std::string& options, const std::string& keys = "") {
+    return "  topics: {image: 'apache/kafka:4.1.0', command: 'kafka-topics.sh --topic a " + options + "'" + keys + "}\n";
+  };
+  EXPECT_EQ(gravest(alone, alone + client("--create --replication-factor 1")), minor);
+  EXPECT_EQ(gravest(spread, spread + client("--create --replication-factor 3")), minor);
+  EXPECT_EQ(gravest(alone + client("--create"), alone + client("--create && kafka-topics.sh --create --topic b")), minor);
+  for (const char* options : {"--create --replication-factor 1", "--create --replication-factor=1", "--delete", "--create --alter",
+                              "--create --config retention.ms=1", "--create && kafka-delete-records.sh"})
+    EXPECT_EQ(gravest(spread, spread + client(options)), may_matter) << options;
+  EXPECT_EQ(gravest(alone, alone + client("--create", ", volumes: ['./more.sh:/more.sh']")), may_matter);
+  EXPECT_EQ(gravest(spread + client("--create --replication-factor 3"), spread + client("--create --replication-factor 2")), may_matter);
+}
+
+TEST(GateSubject, AServiceNextToTheBrokersMayRestartAndNameItsOwnVolume) {
+  const std::string served = with(project, "    container_name: finder", "    ports: ['9200:9200']");
+  const std::string named = with(project, "records: {", "records: {name: journal, ");
+  const std::string limited = with(project, "    restart: always", "    ulimits: {nofile: 4096}");
+  expect_all(minor, {{served.c_str(), "    ports: ['92", "    restart: always\n    ports: ['92"},
+                     {project, "carts: {", "carts: {name: shop-carts, "},
+                     {limited.c_str(), "4096", "65536"}});
+  expect_all(may_matter, {{named.c_str(), "carts: {", "carts: {name: journal, "},
+                          {project, "carts: {", "carts: {name: '${NAME}', "},
+                          {project, "records: {", "records: {name: journal, "},
+                          {limited.c_str(), "4096", "1024"}});
+}
+
 TEST(GateSubject, NetworksMayChangeWhileTheClustersServicesShareOne) {
   const auto joining = [](const std::string& text, const std::string& image, const std::string& names) {
     return with(text, "    image: " + image, "    networks: " + names + "\n    image: " + image);
@@ -497,6 +526,7 @@ TEST(GateSubject, AnotherNotationOfAServiceOrAResourceHasNoEffect) {
                      {jobs, "rabbitmq", "rabbitmq:management"},
                      {jobs, "    image", "    volumes:\n    image"},
                      {kafka, "io/v1beta2", "io/v1"}});
+  EXPECT_EQ(gravest(with(jobs, "rabbitmq", "rabbitmq:management"), jobs), may_matter);
   expect_all(judged, {{queues, "4.2.1", "4.2.2-management"}});
   expect_all(may_matter, {{jobs, "rabbitmq", "rabbitmq:3-management"},
                           {jobs, "    image", "    entrypoint: []\n    image"},
