@@ -16,6 +16,11 @@ std::optional<std::string> kafka_release_of_vendor(const Image& image) {
     return image.tag.substr(at + mark.size());
   if (image.repository.find("strimzi") != std::string::npos) return "";
   const std::vector<int> numbers = numbers_of_release(image.release);
+  // As in the names of Kafka's archives, "2.13-2.8.1" is Kafka 2.8.1 for Scala 2.13. Kafka 2 ended with 2.8.
+  if (numbers >= std::vector{2, 11} && numbers < std::vector{3}) {
+    const std::string own = image.tag.substr(image.tag.find('-') + 1);
+    return own != image.tag && numbers_of_release(own) >= std::vector{2, 8} ? own : "";
+  }
   if (!image.name.starts_with("cp-") && image.name.find("confluent") == std::string::npos) {
     const bool is_before_kraft = numbers.size() >= 2 && numbers < std::vector{2, 8};
     return is_before_kraft ? std::optional(std::string()) : std::nullopt;

@@ -9,8 +9,8 @@
 
 namespace nines::scenarios {
 
-// Kafka's release in an image of Confluent or Strimzi. It is empty if the tag does not show it,
-// or is older than KRaft. Nothing for any other image.
+// Kafka's release in an image of Confluent or Strimzi, or in a tag that begins with Scala's release. It is
+// empty if the tag does not show it, or is older than KRaft. Nothing for any other image.
 std::optional<std::string> kafka_release_of_vendor(const Image& image);
 
 // Only Bitnami's image turns KAFKA_CFG_X into the setting x. Those of Apache and Confluent make cfg.x of it.

@@ -57,6 +57,13 @@ class TwoFiles(Folder):
         self.assertEqual((done.returncode, done.stdout), (3, ""), done.stderr)
         return done.stderr
 
+    def test_a_later_release_of_scala_does_not_hide_a_downgrade_of_kafka(self):
+        def with_tag(tag):
+            return COMPOSE.replace("confluentinc/cp-kafka:7.4.1", "example/kafka:" + tag)
+        self.change(0, with_tag("2.12-3.4.1"), with_tag("2.13-3.5.0"))
+        self.change(5, with_tag("2.12-3.4.1"), with_tag("2.13-3.3.0"))
+        self.change(7, with_tag("2.12-2.8.1"), with_tag("2.13-2.6.0"))
+
     def test_changes_outside_the_subject_pass_and_the_answer_gives_the_reason(self):
         for text, old, new, reason in ((STRIMZI, "simple", "opa", "uses ZooKeeper"),
                                        (COMPOSE, "made-up-1", "made-up-2", "ZooKeeper has no profile"),

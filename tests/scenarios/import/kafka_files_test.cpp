@@ -103,6 +103,8 @@ TEST(KafkaImages, HaveTheReleaseOfTheirVendorsNumbers) {
                                        {"quay.io/strimzi/kafka:0.45.0-kafka-3.9.0", "3.9.0"},
                                        {"quay.io/strimzi/kafka:0.45.0", ""},
                                        {"mirror/confluent-kafka:7.6.1", "3.6"},
+                                       {"own/kafka:2.13-2.8.1", "2.8.1"},
+                                       {"own/kafka:2.12-2.5.0", ""},
                                        {"own/kafka:1.4.2", ""}})
     EXPECT_EQ(kafka_release_of_vendor(image_of(image)), release) << image;
   EXPECT_EQ(kafka_release_of_vendor(image_of("apache/kafka:4.1.0")), std::nullopt);
