@@ -26,7 +26,7 @@ ByListener by_listener(std::string list) {
 
 // Bitnami's image calls a setting KAFKA_CFG_X, and the others call it KAFKA_X.
 bool is_variable_of(const std::string& word, const std::string& setting) {
-  return word == "kafka" + setting || word == "kafkacfg" + setting;
+  return word == word_of_key("KAFKA_" + setting) || word == word_of_key("KAFKA_CFG_" + setting);
 }
 
 // The settings of one service, from the Kafka documentation, "Listener Configuration".
