@@ -35,14 +35,16 @@ std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expect
   std::string text = verdict_text(verdict);
   if (!verdict.obstacles.empty()) return text + ": " + obstacles_named(verdict, longest_verdict - width(text + ": "));
   if (verdict.is_met() && requirements.empty())
-    return verdict.requirements > 0 ? text : text + ", because the scenario has no requirements. Add them under 'expect:'";
+    return verdict.requirements > 0 ? text : "none, because the scenario has no requirements. Add them under 'expect:'";
   const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;
   std::vector<std::string> names;
   for (const Expectation& line : verdict.is_met() ? requirements : verdict.missed)
     if (line.verdict == shown) add_once(name_of(line), names);
   std::string all = text + ": " + with_commas(names);
-  if (width(all) > longest_verdict && names.size() > 1)
-    all = text + ": " + (verdict.is_met() ? "all " + grouped(names.size()) + " requirements" : grouped(names.size()) + " requirements, see above");
+  if (width(all) > longest_verdict && names.size() > 1) {
+    const std::string count = grouped(names.size()) + " requirements";
+    all = text + (verdict.is_met() ? " for all " + count : " for the " + count + " listed above");
+  }
   const std::string caveats = verdict.is_met() ? caveats_said(verdict.scope).text : "";
   return caveats.empty() ? all : all + ". " + caveats;
 }
@@ -81,7 +83,7 @@ AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subjec
   // The whole answer has a line of its own for this share.
   if (const Metric* assumed = figures.find(named::downtime_assumed); !says_all && assumed_said(assumed))
     sentences.push_back("about " + fixed(100 * assumed->value.value_or(0), 0) +
-                        " % of the downtime comes from faults with an assumed rate or duration");
+                        " % of the downtime comes from faults whose rate or duration is assumed, not measured");
   if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back(plain(subject.on_call) + " on-call staff");
   if (subject.clients != Subject::Clients::anywhere)
     all.push_back(std::string("clients ") + (subject.clients == Subject::Clients::inside ? "inside" : "outside") +

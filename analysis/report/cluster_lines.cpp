@@ -18,12 +18,12 @@ namespace {
 constexpr double seconds_in_a_year = 365.25 * 86400;
 
 // "45 to 202", in the unit of `seen_s`, which the reader has just seen. Limits that are far from it get units of their own.
-std::string time_range(double low_s, double high_s, double seen_s) {
+std::string time_range(double low_s, double high_s, double seen_s, const char* between = " to ") {
   const double factor = time_of(seen_s).value / seen_s;
   const auto is_plain = [&](double seconds) { return seconds * factor >= 0.1 && seconds * factor < 10'000; };
   const std::string unit = std::string(" ") + time_of(seen_s).unit;
-  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + unit + " to " + said(high_s * factor) + unit;
-  return time_said(low_s) + " to " + time_said(high_s);
+  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + unit + between + said(high_s * factor) + unit;
+  return time_said(low_s) + between + time_said(high_s);
 }
 
 // A short answer leaves out narrow intervals: the failure rates are far less certain.
@@ -84,9 +84,10 @@ std::string ranges_said(const Metric& down) {
   const double value_s = 60 * *down.value;
   std::string words;
   const auto add = [&](const std::string& part) { words += (words.empty() ? "" : "; ") + part; };
-  if (down.band_low && down.band_high) add("range " + time_range(60 * *down.band_low, 60 * *down.band_high, value_s));
+  if (down.band_low && down.band_high)
+    add(time_range(60 * *down.band_low, 60 * *down.band_high, value_s, " at low failure rates, ") + " at high ones");
   if (down.bound() == Bound::two_sided && (!down.band_low || has_wide_interval(down)))
-    add("95 % interval " + time_range(60 * *down.low, 60 * *down.high, value_s));
+    add("95 % confidence interval " + time_range(60 * *down.low, 60 * *down.high, value_s));
   else if (down.bound() == Bound::at_most)
     add("at most " + time_said(60 * *down.high) + ": too few outages were simulated");
   return words.empty() ? words : " (" + words + ')';
@@ -124,7 +125,7 @@ AnswerLine requests_line(const ClusterFigures& figures) {
 
 AnswerLine availability_and_requests_line(const ClusterFigures& figures) {
   AnswerLine line = availability_line(figures);
-  if (const auto served = figures.value(named::requests_succeeded)) line.words += ". The request success rate is " + percent_up(*served);
+  if (const auto served = figures.value(named::requests_succeeded)) line.words += ". " + percent_up(*served) + " of requests succeed";
   return line;
 }
 
@@ -148,7 +149,7 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
   line.words = frequency_said(*often->value);
   if (*often->value <= 0) return line;
   if (has_wide_interval(*often))
-    line.words += " (95 % interval " + significant(*often->low, 2) + " to " + significant(*often->high, 2) + " per year)";
+    line.words += " (95 % confidence interval " + significant(*often->low, 2) + " to " + significant(*often->high, 2) + " per year)";
   // The method for rare events reports no mean.
   const auto fraction = figures.value(named::quorum_fraction);
   auto mean_s = figures.value("quorum_loss.cluster.mean");
@@ -204,15 +205,17 @@ std::string brief_throughput_words(const ClusterFigures& figures) {
   if (!healthy) return {};
   const Subject::Cluster& cluster = figures.cluster;
   const auto load = [&](double per_s) { return load_said(per_s, cluster.command_bytes, cluster.commands); };
-  const auto number_for = [&](double per_s) { return rate_number(cluster.command_bytes > 0 ? per_s * cluster.command_bytes / 1e6 : per_s); };
-  std::string words = load(*healthy) + " when healthy";
+  std::string words = load(*healthy) + " at most";
   if (cluster.demand_per_s > 0)
-    words += (cluster.is_load_assumed ? " (the assumed load is " : " (") + number_for(cluster.demand_per_s) +
-             (cluster.is_load_assumed ? "" : " needed") + (cluster.peak_per_s > 0 ? ", " + number_for(cluster.peak_per_s) + " at peaks)" : ")");
+    words += (cluster.is_load_assumed ? " (the assumed load is " : " (the load is ") + carried_said(cluster.demand_per_s, cluster.command_bytes) +
+             (cluster.peak_per_s > 0 ? ", with peaks of " + carried_said(cluster.peak_per_s, cluster.command_bytes) : "") + ')';
   const std::optional<ThroughputLeft> left = throughput_left(figures);
   if (!left) return words;
   if (has_own_row(*left, figures)) return words;
-  return words + ". After a " + left->place + " fails, " + (left->stopped.empty() ? "the cluster sustains " + load(left->per_s) : left->stopped);
+  const std::string effect = !left->stopped.empty() ? left->stopped
+                             : left->per_s > 0      ? "the cluster sustains " + load(left->per_s)
+                                                    : "the cluster stops";
+  return words + ". After a " + left->place + " fails, " + effect;
 }
 
 bool says_what_zone_stops(const ClusterFigures& figures) {
@@ -225,7 +228,7 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "no known load test has exceeded " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
+  line.words = measured > 0 ? "the largest known load test reached only " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
                             : "no known load test confirms this throughput";
   return line;
 }
@@ -248,7 +251,7 @@ AnswerLine site_loss_line(const ClusterFigures& figures) {
   const bool is_zone = cluster.regions.size() == 1 && cluster.site != cluster.regions.front();
   const std::string lost = data_lost_with(cluster);
   const std::string event = cluster.regions.size() > 1
-                                ? "the permanent loss of " + plain(cluster.site) + " happens "
+                                ? "a disaster destroys " + plain(cluster.site) + " about "
                                 : std::string("the ") + (is_zone ? figures.places.zone : figures.places.region) + " is destroyed about ";
   return {.figure = is_zone                                                  ? "Zone lost"
                     : cluster.regions.size() > 1 && !cluster.is_part_of_site ? "Regions lost"
@@ -358,8 +361,8 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   const bool is_rough = assumed->high.value_or(1) - assumed->low.value_or(0) > wide;
   std::string words = (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
-  words += " comes from faults with an assumed rate or duration";
-  if (!assumed->detail.empty()) words += ", mainly " + assumed->detail;
+  words += " comes from faults whose rate or duration is assumed, not measured";
+  if (!assumed->detail.empty()) words += ". The largest part comes from " + assumed->detail;
   return worded_line("Assumed", words + as_hint(". Set your own rates under 'faults:', or estimate them from your outage logs with 'nines fit'"));
 }
 

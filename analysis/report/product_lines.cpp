@@ -83,8 +83,8 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Power loss", .words = {}};
   if (!figures.cluster.unsynced) return line;
   const UnsyncedWrites& risk = *figures.cluster.unsynced;
-  line.words =
-      "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "most") + " replicas lose power";
+  line.words = "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "a majority of the") +
+               " replicas lose power";
   if (risk.per_year > 0) line.words += ". This happens about " + once_in(risk.per_year);
   const Wording remedy = wording_of(risk.remedy, risk.wording);
   const char* const purpose = ". To avoid this data loss, ";
@@ -104,8 +104,8 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   if (figures.cluster.demand_per_s * figures.cluster.command_bytes * facts.stall_s > buffer_bytes)
     line.words +=
         ". A Java producer that sends over " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer during a stall and then blocks";
-  line.words += ". The cluster runs " + number_of(facts.controllers, "controller", "controllers") +
-                (facts.are_controllers_apart ? " on separate machines" : " on the brokers");
+  line.words += ". The in-sync sets are managed by " + number_of(facts.controllers, "KRaft controller", "KRaft controllers") +
+                (facts.are_controllers_apart ? " on separate machines" : " on the brokers' machines");
   return line;
 }
 

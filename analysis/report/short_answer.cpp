@@ -246,7 +246,7 @@ class Writer {
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
     const std::string function = function_called(name) + cluster, uptime = percent_up(*weakest->value);
-    answer_.lines.push_back({"Features", number > 1 ? "the feature with the lowest availability is '" + function + "' (" + uptime + ')'
+    answer_.lines.push_back({"Features", number > 1 ? "the feature '" + function + "' has the lowest availability, at " + uptime
                                                     : "the availability of '" + function + "' is " + uptime});
   }
 
@@ -281,7 +281,7 @@ void add_clients(const Subject& subject, ShortAnswer& answer) {
 }
 
 std::string too_small(double carried_per_s, double needed_per_s, double command_bytes) {
-  return "The cluster is too small for its load: it sustains " + carried_said(carried_per_s, command_bytes) + " when healthy, but the load is " +
+  return "The cluster is too small for its load. It sustains " + carried_said(carried_per_s, command_bytes) + " when healthy, but the load is " +
          carried_said(needed_per_s, command_bytes) + '.';
 }
 

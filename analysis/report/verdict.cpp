@@ -42,7 +42,7 @@ struct Measure {
 };
 
 const Measure* measure_of(const std::string& metric) {
-  static constexpr std::array<Measure, 21> all{{{named::uptime_all, "an availability", "uptime "},
+  static constexpr std::array<Measure, 23> all{{{named::uptime_all, "an availability", "uptime "},
                                                 {named::demand_met, "a share of time with the load sustained", "load"},
                                                 {named::uptime_promise, "a monthly service level", "SLA "},
                                                 {named::requests_succeeded, "a share of successful requests", "requests "},
@@ -62,6 +62,8 @@ const Measure* measure_of(const std::string& metric) {
                                                 {named::latency_p99, "a p99 latency", "latency "},
                                                 {named::zones, "a number of zones", "zone count"},
                                                 {named::regions_outside, "a number of regions abroad", "data residency"},
+                                                {named::rebuild, "a broker rebuild time", "rebuild within "},
+                                                {named::cpu_baseline, "a CPU baseline", "CPU baseline "},
                                                 {named::recommended_size, "a share of the vendor's machine size", "machine size"}}};
   const auto found = std::find_if(all.begin(), all.end(), [&](const Measure& one) { return one.metric == metric; });
   return found != all.end() ? &*found : nullptr;

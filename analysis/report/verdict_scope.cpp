@@ -159,8 +159,8 @@ Wording caveats_said(const VerdictScope& scope) {
   std::string words;
   if (scope.missed_by_requests > 0) words = "But fewer than " + level_text(scope.missed_by_requests) + " of the requests succeed.";
   if (scope.clients_take_s <= 0) return words;
-  return words + (words.empty() ? "" : " ") + "The cluster recovers within the required time, but some clients need " +
-         time_said(scope.clients_take_s) + '.' + as_hint(" Run 'nines explain' to see which timeouts to shorten.");
+  return words + (words.empty() ? "However, some" : " Also, some") + " clients need " + time_said(scope.clients_take_s) +
+         " to recover from a failure." + as_hint(" 'nines explain' shows why.");
 }
 
 std::string requests_caveat(const DesignVerdict& verdict) {

@@ -47,7 +47,7 @@ std::string plural_of_mode(std::string_view mode) {
                                          {"region-partition", "link failures between regions"},
                                          {"zone-partition", "link failures between zones"},
                                          {"backbone-cut", "outages of the backbone network"},
-                                         {"site-loss", "destroyed regions"},
+                                         {"site-loss", "permanent region losses"},
                                          {"zone-loss", "destroyed zones"},
                                          {"neighbours-loss", "lost pairs of regions"},
                                          {"gray-network", "lossy networks"},

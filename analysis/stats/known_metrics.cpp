@@ -137,6 +137,12 @@ std::span<const KnownMetric> known_metrics() {
        "The number of regions that hold machines or backups and are not known to be inside the area set by operations.dataIn.", In::layout},
       {"machine.recommended", "layout", share, neither, "of the vendor's size",
        "The cores and memory of the brokers' machines, as a share of what the vendor recommends for the load. It is capped at 100 %.", In::layout},
+      {"machine.cpu_baseline", "layout", share, neither, "of each vCPU, sustained",
+       "The lowest share of its vCPUs that a machine of the scenario may use continuously. It is below 100 % only for burstable types.", In::layout},
+      {"rebuild.duration", "layout", duration, lower, "for the fullest broker",
+       "Only for Kafka: the time that the fullest broker needs to copy its log from the others after it has lost its disk. It is 0 if there is no "
+       "other replica to copy from.",
+       In::layout},
       {"disk.fills_after", "disks", duration, higher, "without exports",
        "The time until a disk is full and commands are rejected, once exports have stopped.", In::durability},
       {"disk.full_fraction", "disks", share, lower, "commands are rejected",

@@ -183,9 +183,11 @@ Result<std::unique_ptr<Adviser>> Adviser::for_one_load(const Needs& given, const
     return fail(Place{}, "no single cluster sustains " + load_amount(needs.load(), needs) + ". Split the load across several clusters");
   std::unique_ptr<Adviser> adviser(new Adviser(catalogs, std::move(needs), std::move(*offer), std::move(*choices), std::move(text), std::move(*space),
                                                std::move(prices), std::move(known.solutions), options));
+  Needs more = given;
+  more.is_rebuild_out_of_reach = given.is_rebuild_out_of_reach || (!given.rebuild && !adviser->can_rebuild_in_time());
+  if (more.is_rebuild_out_of_reach != given.is_rebuild_out_of_reach) return for_one_load(more, catalogs, options);
   if (options.narrow) return adviser;
   // Further replicas and larger disks need room and cost money, so the designs are listed again with them.
-  Needs more = given;
   if (given.doubled_programs.empty()) more.doubled_programs = adviser->programs_to_double();
   if (more.doubled_programs == given.doubled_programs) more.least_disk_gib = adviser->paying_disk_gib().value_or(given.least_disk_gib);
   if (more.doubled_programs == given.doubled_programs && more.least_disk_gib == given.least_disk_gib) return adviser;
@@ -226,7 +228,9 @@ std::size_t Adviser::warnings_of(std::size_t layout) const {
   const std::uint64_t each = choices_.machines.size() * choices_.disks.size();
   std::uint64_t design = layout * each;
   while (!choices_.has_enough_memory(design) && design + 1 < (layout + 1) * each) ++design;
-  if (const auto scenario = scenario_of(needs_, offer_, choices_.design(design), *catalogs_)) known->second = design_warnings(*scenario).size();
+  Design plain = choices_.design(design);
+  plain.disk_bytes_per_s = 0;  // Whether it is of use depends on the machine, not on the layout.
+  if (const auto scenario = scenario_of(needs_, offer_, plain, *catalogs_)) known->second = design_warnings(*scenario).size();
   return known->second;
 }
 
@@ -476,6 +480,8 @@ void Adviser::add_reasons(Advice& advice) {
     advice.reasons.push_back(reasons.on_other_storage(choice, *relational));
     advice.alternatives.push_back(std::move(*relational));
   }
+  advice.slowly_rebuilt = advice.fits ? slowly_rebuilt(choice) : std::nullopt;
+  if (advice.slowly_rebuilt) advice.reasons.push_back(slower_rebuild_reason(advice));
   advice.tiered = with_tiered_storage(choice);
   if (advice.fits && advice.tiered) advice.alternatives.push_back(tiered_option(*advice.tiered, needs_, offer_));
   add_whole(advice);

@@ -120,6 +120,8 @@ struct Advice {
   bool is_simplest{};                   // A slightly cheaper design fits too, but is harder to run.
   std::optional<Candidate> tiered{};    // The choice with tiered storage, if that saves money or a long rebuild.
   std::vector<Wording> wordings{};      // The parts of `missed` and `warnings`. See noted() and wording_of().
+  // The cheapest design at the location of the choice if a rebuild may take any time. Absent unless it is cheaper.
+  std::optional<Candidate> slowly_rebuilt{};
 };
 
 // What a result file says about a design space.
@@ -242,7 +244,11 @@ class Adviser {
   std::vector<Candidate> with_smaller_disks_;          // The same of the searches before the disks were enlarged.
   std::vector<Alternative> other_platforms_;
   std::optional<Alternative> with_relational_storage(const Candidate& choice) const;
-  std::optional<Candidate> with_tiered_storage(const Candidate& choice) const;  // Implemented in plan/rebuild.cpp.
+  // Implemented in plan/rebuild.cpp.
+  bool can_rebuild_in_time();
+  std::optional<Candidate> without_rebuild_limit(const Judge::Among& among);  // It has no availability.
+  std::optional<Candidate> slowly_rebuilt(const Candidate& design);
+  std::optional<Candidate> with_tiered_storage(const Candidate& choice);
   // Without a cost of downtime, the simplest design of about the lowest price. Otherwise the cheapest one.
   std::optional<std::uint64_t> preferred(const Aim& aim, const Judge::Among& among, std::optional<std::uint64_t>* passed_over = nullptr);
   std::optional<std::uint64_t> passed_over_;  // The cheapest design, if the search has preferred a simpler one.

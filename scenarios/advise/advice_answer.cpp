@@ -56,9 +56,12 @@ std::string recommendation(const Advice& advice) {
   if (design.partitions > 1) words += ", with " + product.words.partitions(static_cast<std::size_t>(design.partitions));
   if (design.copies > 1 && !(product.is_one_group && design.copies == design.brokers))
     words += (design.partitions > 1 ? " and " : ", with ") + ("replication factor " + std::to_string(design.copies));
-  words += fmt::format(". The {}{} ", product.words.broker, design.brokers == 1 ? " needs" : "s need");
-  words += analysis::number_of(static_cast<std::size_t>(machines), "machine", "machines") + " of type " + design.machine;
+  if (machines == design.brokers && machines > 1)
+    words += fmt::format(". Each {} runs on its own {} machine", product.words.broker, design.machine);
+  else
+    words += fmt::format(". Use {} {} machine{}", machines, design.machine, machines == 1 ? "" : "s");
   words += advice.needs.least_disk_gib > 0 ? fmt::format(" with disks of {} GiB.", design.disk_gib) : ".";
+  if (design.disk_bytes_per_s > 0) words += fmt::format(" Provision {:g} MiB/s of throughput for each disk.", design.disk_bytes_per_s / 0x1p20);
   if (is_one_machine(design)) words += " That machine also runs the storage and all other services.";
   if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';
   const int all = machines_of(*advice.choice);
@@ -103,7 +106,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
     if (metric == named::throughput_healthy) {
       analysis::ClusterFigures usual = figures;
       usual.cluster.peak_per_s = 0;  // It follows with its margin.
-      score.words = analysis::throughput_line(usual).words + "; " + needed_said(needs);
+      score.words = analysis::brief_throughput_words(usual) + ". The design must sustain " + needed_said(needs);
     }
     if (metric == named::latency_p99 && needs.business.latency)
       score.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
@@ -342,7 +345,7 @@ AnswerLine keep_alive_line(const Needs& needs) { return {"Keep-alive", client_pl
 
 AnswerLine library_line(const Advice& advice) {
   const ClientPlan plan = client_plan(advice.needs, advice.choice.value().design.site.regions.size());
-  return {"Library", plan.words.empty() ? figures_of_choice(advice).cluster.short_clients : plan.words};
+  return {"Clients", plan.words.empty() ? figures_of_choice(advice).cluster.short_clients : plan.words};
 }
 
 AnswerLine assumed_costs_line(const Advice& advice) {

@@ -71,7 +71,7 @@ std::string recommended_scenario(const Advice& advice, const Offer& offer) {
   remarks.nodes = product.words.say("One for each {broker}.");
   remarks.type = !needs.machine.empty() ? "As requested." : is_arm(design.machine) ? "It has Arm processors." : "";
   remarks.disk = disk_remark(advice);
-  if (design.partitions > 1)
+  if (design.partitions > 1 && design.partitions % design.brokers == 0)
     remarks.partitions = std::to_string(design.partitions / design.brokers) + (design.partitions > design.brokers ? " leaders" : " leader") +
                          product.words.say(" on each {broker}.");
   const auto survives =

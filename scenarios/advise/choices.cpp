@@ -15,6 +15,7 @@
 #include "scenarios/advise/layouts.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
+#include "scenarios/advise/plan/rebuild_disks.hpp"
 #include "scenarios/advise/product_sizes.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/site_plans.hpp"
@@ -122,6 +123,7 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     measured.kept_log_s = std::max(kept_log_s(evaluation->scenario(), cluster), without_exports_s(needs, *evaluation, choices.cluster));
     measured.footprint = cluster.footprint;
     measured.footprint.retention = from_seconds(mean_retained_s(cluster));
+    measured.transfer_bytes_per_s = cluster.start.costs.transfer_bytes_per_s;
     measured.state_bytes = cluster.state_bytes;
     measured.running = running_instances(needs.business, profile_of(needs));
     measured.payload_bytes = static_cast<double>(cluster.load.payload_bytes);
@@ -267,7 +269,13 @@ Result<void> keep_valid_layouts(const Probe& probe, Choices& choices) {
 
 }  // namespace
 
+bool Choices::rebuilds_too_slowly(std::uint64_t design) const {
+  const std::vector<bool>& slow = layout_of(design).rebuilds_too_slowly;
+  return !slow.empty() && slow[design % slow.size()];
+}
+
 bool Choices::has_supported_disk(std::uint64_t design) const {
+  if (layout_of(design).disk_bytes_per_s > 0 && design % disks.size() != 0) return false;
   return !unsupported_disks.contains({disks[design % disks.size()], layout_of(design).disk_gib});
 }
 
@@ -303,7 +311,8 @@ Design Choices::design(std::uint64_t index) const {
           .resources = layout.resources,
           .state_bytes = layout.state_bytes,
           .stored_bytes = layout.stored_bytes,
-          .backup_every = layout.backup_every};
+          .backup_every = layout.backup_every,
+          .disk_bytes_per_s = layout.disk_bytes_per_s};
 }
 
 Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalogs& catalogs) {
@@ -314,6 +323,8 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   Needs placed = needs;  // Only to check them: programs may call this function without an Adviser.
   if (auto checked = settle_places(placed, offer, catalogs); !checked) return fail(std::move(checked.error()));
   if (auto checked = check_business(needs, offer, *profile); !checked) return fail(std::move(checked.error()));
+  if (needs.rebuild && !has_long_rebuilds(needs))
+    return fail(Place{}, "--rebuild applies only to Kafka, whose brokers copy their whole log after a disk is lost");
   auto machines = machines_for(needs, offer, catalogs);
   if (!machines) return fail(std::move(machines.error()));
   if (needs.peak() > needs.peak_per_s.value_or(needs.peak()))
@@ -331,6 +342,7 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
     if (!needs.start) site.recovery = probe.recovery(site);
   choices.layouts = layouts_for(needs, *measured, choices.sites);
   find_unsupported_disks(needs, profile->support, catalogs, choices);
+  if (!needs.start) size_disks_for_rebuild(needs, offer, catalogs, *measured, types, choices);
   if (needs.start)
     if (auto kept = keep_valid_layouts(probe, choices); !kept) return fail(std::move(kept.error()));
   if (needs.start && !needs.business.covers_whole()) {

@@ -33,6 +33,10 @@ struct Arrangement {
   Duration backup_every{0};
 
   int most_replicas = 0;  // On one broker.
+
+  double disk_bytes_per_s{};  // As in Design. Only the default disk type can be used with it.
+  // For each machine type and disk type, whether it is too slow to rebuild a broker within the limit. May be empty.
+  std::vector<bool> rebuilds_too_slowly{};
 };
 
 struct Choices {
@@ -56,6 +60,7 @@ struct Choices {
   const Site& site_of(std::uint64_t design) const { return sites[layout_of(design).site]; }
   bool has_supported_disk(std::uint64_t design) const;
   bool has_enough_memory(std::uint64_t design) const;
+  bool rebuilds_too_slowly(std::uint64_t design) const;  // If it is false, only an evaluation can tell.
   Design design(std::uint64_t index) const;
   void keep(const std::function<bool(const Arrangement&)>& is_wanted);  // Removes all other layouts.
   int cores_of(std::uint64_t design) const { return layout_of(design).brokers * cores[design / disks.size() % machines.size()]; }

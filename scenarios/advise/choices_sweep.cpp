@@ -43,7 +43,8 @@ std::vector<Setting> settings_of_point(const Needs& needs, const Offer& offer, c
   // These sections come first, so that the single values above remain values of the sweep.
   const bool has_timeouts = std::any_of(choices.sites.begin(), choices.sites.end(), [](const Site& site) { return site.election_timeout > 0s; });
   const bool has_priorities = std::ranges::any_of(choices.sites, [&](const Site& site) { return has_leading_region(needs, site); });
-  if (design.installation != nullptr || design.site.is_own || design.state_bytes > 0 || has_timeouts || has_priorities) {
+  const bool buys_throughput = std::ranges::any_of(choices.layouts, [](const Arrangement& layout) { return layout.disk_bytes_per_s > 0; });
+  if (design.installation != nullptr || design.site.is_own || design.state_bytes > 0 || has_timeouts || has_priorities || buys_throughput) {
     const Node& topology = *file->find("topology");
     const Node* distances = topology.find("distances");
     all.insert(all.begin(), {{"topology.nodePools", topology.find("nodePools")->written()}, {"cluster", file->find("cluster")->written()}});

@@ -90,6 +90,7 @@ std::optional<Concession> concession_on(const analysis::Expectation& line, const
     return Concession{"slower recovery", "an RTO of " + analysis::exact_time_said(seconds(rto)), " --rto " + duration_value(rto),
                       times_size(*needs.recovery, rto), [rto](Needs& changed) { changed.recovery = rto; }};
   }
+  if (line.metric == named::rebuild && rebuild_limit(needs) && line.value) return slower_rebuild(from_seconds(*line.value), needs);
   if (line.metric == named::latency_p99 && needs.business.latency && line.value) {
     const Duration latency = time_above(rounded_up(*line.value));
     return Concession{"more latency", "a latency of " + analysis::time_said(seconds(latency)), " --latency " + duration_value(latency),
@@ -209,6 +210,12 @@ std::vector<Concessions> concessions_for(const Candidate& design, const Scenario
   if (!misses_rpo && (design.design.backup_every == 0s || !design.verdict.misses(named::cost_month))) return all;
   for (const Duration rpo : weaker_rpos(design, scenario, needs)) all.emplace_back(common).push_back(weaker_rpo(rpo, needs));
   return all;
+}
+
+Concession slower_rebuild(Duration takes, const Needs& needs) {
+  const Duration limit = time_above(seconds(takes));
+  return {"slower rebuild", "a broker rebuild of up to " + analysis::exact_time_said(seconds(limit)), " --rebuild " + duration_value(limit),
+          times_size(rebuild_limit(needs).value_or(limit), limit), [limit](Needs& changed) { changed.rebuild = limit; }};
 }
 
 Concession third_site(const Premises& premises) {

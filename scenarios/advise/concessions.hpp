@@ -22,6 +22,7 @@ using Concessions = std::vector<Concession>;
 // helps. `design` needs its verdict, and `scenario` is its own.
 std::vector<Concessions> concessions_for(const Candidate& design, const Scenario& scenario, const Needs& needs, const Catalogs& catalogs);
 
+Concession slower_rebuild(Duration takes, const Needs& needs);  // `takes` is the time that a design needs.
 Concession third_site(const Premises& premises);
 
 }  // namespace nines::scenarios

@@ -70,6 +70,7 @@ struct Design {
   double stored_bytes{};        // What that state takes of a disk, with its snapshots.
   Duration backup_every{0};     // 0: a day.
   Duration local_retention{0};  // With tiered storage, how long the disks keep the log. 0: they keep all of it.
+  double disk_bytes_per_s{};    // The throughput that is bought for each disk. 0: what its price includes.
 };
 
 bool is_one_machine(const Design& design);  // One broker, with the storage and all programs on its machine.

@@ -86,6 +86,11 @@ void write_distances(const Premises& premises, const Site& site, Page& page) {
                             analysis::shortest(static_cast<double>(premises.round_trip(a->name, b->name).value_or(0s).count()) / 1e6)));
 }
 
+std::string disk_value(const Design& design) {
+  const std::string bought = design.disk_bytes_per_s > 0 ? fmt::format(", throughput: {:g}MiB/s", design.disk_bytes_per_s / 0x1p20) : "";
+  return fmt::format("{{type: {}, size: {}Gi{}}}", design.disk, design.disk_gib, bought);
+}
+
 void write_topology(const Needs& needs, const Offer& offer, const Design& design, const Remarks& remarks, const InstallationKeys& more, Page& page) {
   const char* faults = offer.is_own ? ", faults: on-prem" : needs.has_pods() ? "" : ", faults: cloud-vm";
   page.line(fmt::format("catalogs: {{prices: {}, distances: {}{}}}", offer.has_prices ? offer.cloud : "none", offer.distances, faults));
@@ -103,7 +108,7 @@ void write_topology(const Needs& needs, const Offer& offer, const Design& design
                               .below = {{"zones", broker_zones_value(design)},
                                         {"nodes", std::to_string(design.brokers), remarks.nodes},
                                         {"type", design.machine, remarks.type},
-                                        {"disk", fmt::format("{{type: {}, size: {}Gi}}", design.disk, design.disk_gib), remarks.disk}}}};
+                                        {"disk", disk_value(design), remarks.disk}}}};
   append(pools, more.pools);
   page.keys({{.name = "nodePools", .below = pools}}, "  ");
   page.line("");
@@ -224,13 +229,15 @@ std::string backup_value(const Needs& needs, const Design& design) {
 const char* remark_on(const Expectation& line, const Remarks& remarks) {
   namespace named = analysis::named;
   if (is_on_clients_rto(line.metric)) return "The RTO also applies to clients.";
-  const std::array<std::pair<std::string_view, const char*>, 10> all{
+  const std::array<std::pair<std::string_view, const char*>, 12> all{
       {{named::regions_outside, "Data stays in the area that operations.dataIn names."},
        {named::uptime_all, "Every partition accepts writes."},
        {named::demand_met, remarks.uptime.c_str()},
        {named::cost_month, remarks.budget.c_str()},
        {named::requests_succeeded, "The promise also applies to requests."},
        {named::recommended_size, "The machines have the size that the vendor recommends."},
+       {named::cpu_baseline, "No machine is burstable. Assumed."},
+       {named::rebuild, "Until a broker with a new disk has copied its log."},
        {named::rto, "After the permanent loss of any one zone or region."},
        {zone_outage_metric, "Until clients are served again. Assumed."},
        {named::rpo, "The most data that such a failure may lose."},

@@ -12,6 +12,7 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
+#include "scenarios/explain/variants.hpp"
 #include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -35,7 +36,7 @@ enum class Ground : std::uint8_t { machines, procedures, losses, layout, leaders
 
 Ground ground_of(const Expectation& line) {
   if (name_of(line).own() == named::throughput_long_run) return Ground::leaders;
-  if (name_of(line).own() == named::recommended_size) return Ground::machines;
+  if (name_of(line).own().starts_with("machine.") || is_on_rebuild(line)) return Ground::machines;
   const Part part = part_of(name_of(line));
   if (part == Part::impact) return Ground::losses;
   return part <= Part::capacity ? Ground::machines : part == Part::durability ? Ground::procedures : Ground::layout;
@@ -96,6 +97,7 @@ struct Judge::Memory {
   std::map<std::pair<std::uint64_t, std::string>, bool> met;            // By design and the text of a line; no text: it can work.
   std::map<std::pair<std::size_t, std::string>, bool> failed_recovery;  // By layout and the text of a line.
   int simulated_misses = 0;
+  bool must_simulate = false;
 };
 
 Availability Availability::of(const analysis::Metrics& metrics) {
@@ -141,9 +143,12 @@ Judge::Judge(const Choices& choices, const Space& space, std::shared_ptr<PriceLi
   const Evaluation base = rank(scenario(*first));
   memory_->evaluator = Evaluator(base.world(), base.scenario().simulation.seed);
   memory_->neighbours = neighbours_of(base.scenario(), choices_.cluster);
+  memory_->must_simulate = !base.world().clusters[choices_.cluster].writes.is_majority();
 }
 
 Judge::~Judge() = default;
+
+bool Judge::must_simulate() const { return memory_->must_simulate; }
 
 void Judge::keep_samples_in(std::shared_ptr<EarlierWork> earlier) { memory_->earlier = std::move(earlier); }
 
@@ -192,7 +197,7 @@ Availability Judge::availability_of(const Evaluation& evaluation) const {
   for (const analysis::Metric& metric : evaluation.availability())
     if (metric_prefix(metric) == prefix) remove_cluster(own.emplace_back(metric));
   // No formula knows how often in-sync replicas lose data, and the simulation has just run.
-  if (!evaluation.world().clusters[choices_.cluster].writes.is_majority())
+  if (must_simulate())
     if (const auto loss = evaluation.metric(choices_.cluster, named::data_loss)) remove_cluster(own.emplace_back(*loss));
   stop_if_interrupted();
   return Availability::of(own);
@@ -296,6 +301,7 @@ double Judge::promise(std::uint64_t design) {
 }
 
 bool Judge::is_known_to_miss_recovery(std::uint64_t design, const Aim& aim) const {
+  if (choices_.rebuilds_too_slowly(design) && std::ranges::any_of(aim.lines, is_on_rebuild)) return true;
   const auto& failed = memory_->failed_recovery;
   const std::size_t layout = choices_.layout_index(design);
   for (auto known = failed.lower_bound({layout, ""}); known != failed.end() && known->first.first == layout; ++known)
@@ -378,6 +384,7 @@ double Judge::least_failures(std::uint64_t design) {
 }
 
 bool Judge::is_available(std::uint64_t design, const Aim& aim) {
+  if (must_simulate() && aim.most_estimated < 1 && calculated_failures(of_layout(design), choices_.cluster) > aim.most_estimated) return false;
   if (aim.succeeded > 0 && (1 - least_failures(design) < aim.succeeded || availability(design).succeeded < aim.succeeded)) return false;
   if (aim.uptime <= 0 && aim.promise <= 0) return true;
   return is_enough(availability(design), aim) && (aim.promise <= 0 || promise(design) >= aim.promise);

@@ -44,6 +44,8 @@ struct Aim {
   bool excludes_obstacles{};  // The design must not raise an alarm, for example because a pod does not fit or it is often overloaded.
   bool is_loose{};            // Has no effect. Programs of earlier releases may set it.
   double succeeded{};         // The share of the commands that must succeed.
+  // Where Judge::must_simulate(), a layout is not simulated if the formulas estimate that a larger share of its commands fails.
+  double most_estimated{1};
 };
 
 inline constexpr double minutes_a_year = 525'960;
@@ -80,6 +82,8 @@ class Judge {
   // The most available design that carries the load for at most the cost of the aim, whatever uptime the aim has.
   std::optional<std::uint64_t> most_available(const Aim& aim, const Among& among);
 
+  // Whether the availability of each layout takes a simulation, because the solver cannot model the product.
+  bool must_simulate() const;
   // Evaluated when it is first requested.
   const Availability& availability(std::uint64_t design);
   // The service level that 95 of 100 months keep.

@@ -32,7 +32,8 @@ struct Measured {
   Footprint footprint{};
   double running = 0;  // Instances, if the requirements name them.
   double payload_bytes = 0;
-  double vcpu_per_s = 0;  // Commands a second for each vCPU of a broker, on the type with the strongest ones.
+  double vcpu_per_s = 0;            // Commands a second for each vCPU of a broker, on the type with the strongest ones.
+  double transfer_bytes_per_s = 0;  // The rate at which one broker sends its log to another.
 };
 
 // The most replicas on one broker. Round robin puts the replicas of a partition on consecutive brokers.

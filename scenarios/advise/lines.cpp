@@ -47,7 +47,8 @@ bool is_met_by_listing(const Expectation& line, const Needs& needs) {
   const auto is_it = [&](const Expectation& own) { return own.text == line.text; };
   if (needs.start && std::any_of(needs.start->expect.begin(), needs.start->expect.end(), is_it)) return false;
   const std::string_view metric = name_of(line).own();
-  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::backup_interval || metric == named::regions_outside;
+  return metric == named::throughput_healthy || metric == named::recommended_size || metric == named::cpu_baseline ||
+         metric == named::backup_interval || metric == named::regions_outside;
 }
 
 bool is_on_clients_rto(std::string_view metric) {
@@ -57,6 +58,15 @@ bool is_on_clients_rto(std::string_view metric) {
 bool is_on_recovery(const Expectation& line) {
   const std::string_view metric = name_of(line).own();
   return metric == named::rto || metric == named::rpo || is_on_clients_rto(metric);
+}
+
+bool is_on_rebuild(const Expectation& line) { return name_of(line).own() == named::rebuild; }
+
+bool has_long_rebuilds(const Needs& needs) { return product_of(needs).has_topics(); }
+
+std::optional<Duration> rebuild_limit(const Needs& needs) {
+  if (needs.rebuild || needs.start || needs.is_rebuild_out_of_reach || !has_long_rebuilds(needs)) return needs.rebuild;
+  return working_day;
 }
 
 // A scenario to improve has its own clients and components, which the search does not change.
@@ -93,6 +103,8 @@ std::vector<Expectation> required_lines(const Needs& needs, const Offer& offer) 
   if (needs.start ? needs.start->asks_for_zones : needs.least_zones() > 1)
     add(prefix + named::zones, at_least, needs.least_zones(), std::to_string(needs.least_zones()));
   if (needs.least_size > 0 && !needs.start) add(prefix + named::recommended_size, at_least, needs.least_size, percent_text(needs.least_size));
+  if (!needs.start && !offer.is_own && needs.machine.empty()) add(prefix + named::cpu_baseline, at_least, 1, "100%");
+  if (const std::optional<Duration> limit = rebuild_limit(needs)) add(prefix + named::rebuild, at_most, seconds(*limit), duration_value(*limit));
   if (!needs.business.data_in.empty() && !needs.has_own_sites()) add(prefix + named::regions_outside, at_most, 0, "0");
   if (needs.recovery) add(prefix + named::rto, at_most, seconds(*needs.recovery), duration_value(*needs.recovery));
   if (needs.lost_data) add(prefix + named::rpo, at_most, seconds(*needs.lost_data), duration_value(*needs.lost_data));

@@ -26,6 +26,13 @@ std::string cluster_of(const Needs& needs);  // The name of the cluster that is 
 // Whether the search meets the line by the designs that it lists, without evaluating it.
 bool is_met_by_listing(const Expectation& line, const Needs& needs);
 bool is_on_recovery(const Expectation& line);  // It limits the RTO, also that of the clients, or the RPO.
+bool is_on_rebuild(const Expectation& line);
+
+inline constexpr Duration working_day = 8h;
+// Whether a broker that has lost its disk must copy the whole retained log.
+bool has_long_rebuilds(const Needs& needs);
+// The limit that the user has set. Otherwise, a new cluster with long rebuilds gets a working day if some design can meet that.
+std::optional<Duration> rebuild_limit(const Needs& needs);
 
 // Assumption: a design survives a zone if its clients are served again within this time.
 inline constexpr Duration longest_zone_outage = 2min;

@@ -6,6 +6,7 @@
 
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/advise/lines.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/source/source.hpp"
 
@@ -101,6 +102,7 @@ std::vector<std::string> assumptions_of(const Needs& needs) {
   if (!needs.platform) all.emplace_back("Kubernetes");
   if (needs.clients.empty() && !needs.has_own_sites()) all.emplace_back("clients in the same region");
   if (needs.coverage.empty()) all.emplace_back("24x7 on-call staff");
+  if (!needs.rebuild && rebuild_limit(needs)) all.push_back("a broker rebuild within " + analysis::exact_time_said(seconds(working_day)));
   if (product.counts_instances())
     add_assumed_process(needs, all);
   else if (!needs.business.payload_bytes)

@@ -67,6 +67,8 @@ struct Needs {
     int partitions = 0, copies = 0, most_brokers = 0;
   };
   std::optional<Lasting> lasting{};
+  std::optional<Duration> rebuild{};  // How long a broker may need to copy its log again. See rebuild_limit().
+  bool is_rebuild_out_of_reach{};     // The adviser sets it if no design that sustains the load meets the assumed limit.
 
   static constexpr double usual_load = 100;
   // Near saturation, commands have long queueing times.

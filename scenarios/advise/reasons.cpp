@@ -18,7 +18,6 @@
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/plan/preference.hpp"
-#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/advise/requirement_words.hpp"
@@ -237,9 +236,13 @@ std::string Reasons::restrictions_for(const Candidate& other) const {
     return adviser_.prices_->find({.cost = most, .per_s = adviser_.needs_.least_capacity()}, is_left, wins).has_value();
   };
   std::string options;
+  const std::string of_site = options_for(other) + ' ';
   for (const std::string& property : {"machine=" + own.machine, fmt::format("brokers={}", own.brokers), fmt::format("replicas={}", own.copies),
                                       fmt::format("partitions={}", own.partitions), "disk=" + own.disk})
-    if (has_rival_without(property)) options += " --only " + only.emplace_back(property);
+    if (has_rival_without(property)) {
+      only.push_back(property);
+      if (of_site.find(" --only " + property + ' ') == std::string::npos) options += " --only " + property;
+    }
   return options;
 }
 
@@ -260,10 +263,19 @@ std::optional<OptionRow> Reasons::row_for(const Candidate& choice, const Candida
 }
 
 void Reasons::add_passed_over(const Candidate& choice, std::vector<Reason>& reasons) {
-  const Candidate other = adviser_.option(adviser_.passed_over_.value());
+  Judge& judge = adviser_.judge_;
+  const std::uint64_t index = adviser_.passed_over_.value();
+  const bool is_checked = !judge.must_simulate() || judge.solutions().contains(adviser_.choices_.layout_index(index));
+  const Candidate other = is_checked ? adviser_.option(index) : adviser_.candidate(index, judge.rank(judge.scenario(index)), {});
   const int machines = machines_of(other.design), advised = machines_of(choice.design);
   const std::string drawback = machines > advised ? fmt::format("needs {} machines instead of {}", machines, advised)
                                                   : product_of(adviser_.needs_).words.say("spreads its {broker}s unevenly");
+  if (!is_checked) {
+    reasons.push_back(
+        {"Cheaper?", fmt::format("Perhaps slightly. Another design sustains the load for {} a month less, but {}. We did not simulate it.",
+                                 money(choice.figures.cost - other.figures.cost), drawback)});
+    return;
+  }
   std::string options = restrictions_for(other);
   // Designs that differ only in what shares their machines have the same properties, so only their price tells them apart.
   if (other.design.brokers == choice.design.brokers && other.design.machine == choice.design.machine) options.clear();
@@ -333,6 +345,7 @@ std::optional<Candidate> Reasons::add_better(const Candidate& choice, std::vecto
   if (add_larger_disks(choice, reasons)) return std::nullopt;
   Aim aim = usual_aim();
   aim.succeeded = 1 - (1 - notable_gain) * choice.failed_minutes / minutes_a_year;
+  if (adviser_.judge_.must_simulate()) aim.most_estimated = calculated_failures(*choice.evaluation, adviser_.choices_.cluster);
   const Judge::Among is_near = near_in_size(choice);
   const auto is_rival = [&](std::uint64_t design) {
     const Choices& all = adviser_.choices_;
@@ -512,31 +525,6 @@ void Reasons::add_machines(const Candidate& choice, std::vector<Reason>& reasons
   reasons.push_back({"Larger machines?", words + '.'});
 }
 
-// Only the size of the cluster and its machines change, so formulas are enough.
-void Reasons::add_faster_rebuild(const Candidate& choice, std::vector<Reason>& reasons) {
-  const Choices& all = adviser_.choices_;
-  if (rebuild_time(*choice.evaluation, all.cluster) <= working_day || !std::isfinite(choice.figures.cost)) return;
-  const Arrangement& own = all.layout_of(choice.index);
-  const auto is_usual = [&](std::uint64_t design) {
-    const Arrangement& layout = all.layout_of(design);
-    return layout.site == own.site && layout.copies == own.copies && layout.partitions == layout.brokers &&
-           design % all.disks.size() == choice.index % all.disks.size() && fills_zones_evenly(all.design(design)) && adviser_.is_allowed(design);
-  };
-  Duration time{0};
-  const auto found = adviser_.prices_->find({.per_s = adviser_.needs_.least_capacity()}, is_usual, [&](std::uint64_t design) {
-    time = rebuild_time(adviser_.judge_.rank(adviser_.judge_.scenario(design)), all.cluster);
-    return time <= working_day;
-  });
-  if (!found) return;
-  const Design design = all.design(*found);
-  const double cost = adviser_.prices_->of(*found).cost;
-  reasons.push_back({"Faster rebuild?",
-                     fmt::format("With {} of type {}, a rebuild takes {}. They cost {} more a month.",
-                                 product_of(adviser_.needs_).words.brokers(static_cast<std::size_t>(design.brokers)), design.machine,
-                                 analysis::time_said(seconds(time)), money(cost - choice.figures.cost)),
-                     cost > adviser_.aim().cost ? "" : fmt::format(" --only brokers={} --only machine={}", design.brokers, design.machine), cost});
-}
-
 void Reasons::add_platform(const Candidate& choice, std::vector<Reason>& reasons) {
   if (adviser_.needs_.start || adviser_.needs_.has_own_sites() || !adviser_.needs_.platforms.empty()) return;
   Needs needs = adviser_.needs_;
@@ -582,7 +570,6 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
   add_sites(choice, better, reasons);
   add_copies(choice, reasons);
   add_machines(choice, reasons);
-  add_faster_rebuild(choice, reasons);
   add_platform(choice, reasons);
   add_reserved(choice, reasons);
   return reasons;

@@ -63,7 +63,6 @@ class Reasons {
   void add_sites(const Candidate& choice, const std::optional<Candidate>& better, std::vector<Reason>& reasons);
   void add_copies(const Candidate& choice, std::vector<Reason>& reasons);
   void add_machines(const Candidate& choice, std::vector<Reason>& reasons);
-  void add_faster_rebuild(const Candidate& choice, std::vector<Reason>& reasons);
   void add_platform(const Candidate& choice, std::vector<Reason>& reasons);
   void add_reserved(const Candidate& choice, std::vector<Reason>& reasons);
 

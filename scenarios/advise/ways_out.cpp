@@ -12,6 +12,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/concessions.hpp"
 #include "scenarios/advise/lines.hpp"
+#include "scenarios/advise/plan/rebuild.hpp"
 #include "scenarios/advise/price_list.hpp"
 #include "scenarios/advise/reasons.hpp"
 
@@ -120,6 +121,8 @@ std::vector<Reasons::Way> Reasons::find_ways(const std::vector<Candidate>& misse
       const bool changes_price = !concessions.empty() && concessions.back().options.starts_with(" --rpo") && miss.design.backup_every > 0s;
       possible.push_back(with_budget({i, std::move(concessions)}, changes_price ? 0 : miss.figures.cost));
     }
+    if (const auto slow = miss.figures.cost > budget ? adviser_.slowly_rebuilt(miss) : std::nullopt; slow && slow->figures.cost <= budget)
+      possible.push_back({i, {slower_rebuild(rebuild_time(*slow->evaluation, adviser_.choices_.cluster), needs)}});
     if (const Site& site = miss.design.site; needs.premises.sites.size() == 2 && site.regions.size() == 2 && !site.has_failover)
       possible.push_back({i, {third_site(needs.premises)}});
   }
@@ -176,9 +179,10 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
       reason.options.clear();
     if (std::isfinite(other.figures.cost)) reason.cost = other.figures.cost;
     reason.subject = subjects.size() > 2 ? "Several changes" : analysis::capitalized(fmt::format("{}", fmt::join(subjects, ", ")));
-    reason.words = fmt::format("With {}, you can run {}, which is {} available{}.{}", analysis::listed(conditions),
-                               words_of(other.design, adviser_.needs_), analysis::percent_up(1 - other.down_minutes / minutes_a_year),
-                               reason.cost ? " for " + money(*reason.cost) + " a month" : "", nearest ? changes_said(*nearest, other, adviser_.needs_) : "");
+    reason.words =
+        fmt::format("With {}, you can run {}. This design has an availability of {}{}.{}", analysis::listed(conditions),
+                    words_of(other.design, adviser_.needs_), analysis::percent_up(1 - other.down_minutes / minutes_a_year),
+                    reason.cost ? " and costs " + money(*reason.cost) + " a month" : "", nearest ? changes_said(*nearest, other, adviser_.needs_) : "");
     reasons.push_back(std::move(reason));
   }
   return reasons;

@@ -29,8 +29,7 @@ Exit enforced_exit(Exit usual, const analysis::DesignVerdict& verdict) {
 
 Exit suggest_enforce(const Arguments& arguments, Exit actual, Exit enforced) {
   if (actual == enforced) return Exit::fine;
-  const std::string line =
-      fmt::format("Exit code {}. With --enforce, this verdict gives exit code {}.\n", static_cast<int>(actual), static_cast<int>(enforced));
+  const std::string line = fmt::format("Exit code {}. With --enforce, nines would exit with code {}.\n", static_cast<int>(actual), static_cast<int>(enforced));
   if (arguments.format.value_or(Format::table) == Format::table) return print(line);
   if (!arguments.quiet) log_plain(line);
   return Exit::fine;

@@ -58,6 +58,7 @@ constexpr AskedOption asked_options[] = {
 
     {"promise", "more", "Promised service level", "99.9%"},
     {"latency", "more", "Latency", "500ms"},
+    {"rebuild", "more", "Rebuild of a Kafka broker", "24h", "How soon a broker with a new disk must have copied its data (default: 8 hours)"},
     {"coverage", "more", "Hours on call"},
     {"business-hours", "more", "Business hours", "8x5"},
     {"maintenance-window", "more", "Maintenance window"},

@@ -69,7 +69,7 @@ std::string subject_of(const ChangedSetting& changed) {
                                           : "the machine type";
   }
   if (has(".topics.")) return "the topics";
-  if (has(".profile") || has(".raft")) return "the product or its Raft settings";
+  if (has(".profile") || has(".raft")) return has(".profile") ? "the product" : "the Raft settings";
   if (has(".components")) return "the components";
   if (has(".load")) return "the load";
   if (has(".replication")) return number_of_replicas;

@@ -43,7 +43,7 @@ Resilience resilience_of(const Side& side, const world::Options& world, std::siz
   return all;
 }
 
-// What `before` survives and `after` does not: "the loss of any zone".
+// What `before` survives and `after` does not: "every zone failure".
 std::vector<std::string> no_longer_survived(const Resilience& before, const Resilience& after) {
   constexpr double least_change_of_chance = 0.05;
   const analysis::SurvivedFailures &was = before.survives, &is = after.survives;
@@ -51,7 +51,7 @@ std::vector<std::string> no_longer_survived(const Resilience& before, const Resi
   if (after.region_rank() < before.region_rank())
     lost.emplace_back(is.region_by_failover ? "the loss of a region without a manual failover" : "the loss of a region");
   if (before.zone_chance >= 1 && after.zone_chance < 1)
-    lost.emplace_back("the loss of any zone");
+    lost.emplace_back("every zone failure");
   else if (after.zone_chance < before.zone_chance - least_change_of_chance)
     lost.emplace_back("the loss of a zone as reliably as before");
   if (is.machines < was.machines)

@@ -58,7 +58,7 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   if (remedy.wait.all == wait.all)
     return {"Dead server", words + ". To shorten the period of failed requests from " + analysis::time_said(seconds(wait.requests)) + " to " +
                                analysis::time_said(seconds(remedy.wait.requests)) + ", " + analysis::plain(remedy.what)};
-  const char* price = remedy.fails_more ? ". In exchange, more requests fail each time a server stops responding" : "";
+  const char* price = remedy.fails_more ? ". However, more requests then fail whenever a server stops responding" : "";
   return {"Dead server", words + (remedy.wait.is_lower_bound ? ". To shorten the wait to over " : ". To shorten the wait to ") +
                              analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
 }

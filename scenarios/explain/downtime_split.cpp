@@ -49,14 +49,14 @@ std::string hardware_said(const DowntimeSplit& split) {
   if (split.common >= least) parts.push_back("faults that hit all brokers at once (" + minutes_said(split.common) + ')');
   if (split.elections >= least) parts.push_back("elections and restarts (" + minutes_said(split.elections) + ')');
   return "adding machines would save " +
-         (split.removable < least ? "almost no downtime" : "at most " + minutes_said(split.removable) + " of downtime a year") + ". The remaining " +
-         minutes_said(stays) + " come from " + parts.front() + (parts.size() > 1 ? " and from " + parts.back() : "");
+         (split.removable < least ? "almost no downtime" : "at most " + minutes_said(split.removable) + " of downtime a year") +
+         ". It would not prevent " + parts.front() + (parts.size() > 1 ? ", or " + parts.back() : "");
 }
 
 std::string practice_said(const DowntimeSplit::Practice& practice) {
   const std::string faults = analysis::faults_called(practice.mode);
-  return (practice.is_planned ? "stop brokers half as often for " + faults : "detect and repair " + faults + " in half the time") +
-         ". This saves about " + minutes_said(practice.minutes / 2) + " of downtime a year";
+  return (practice.is_planned ? "stop brokers half as often for " + faults : "halve the time to recover from " + faults) + ". This saves about " +
+         minutes_said(practice.minutes / 2) + " of downtime a year";
 }
 
 }  // namespace nines::scenarios

@@ -37,7 +37,11 @@ constexpr std::size_t most_causes = 3, most_improvements = 3;
 std::string failure_words(const analysis::Survival& loss, std::size_t zones) {
   const std::size_t number = loss.names.size();
   const std::string first = analysis::plain(loss.names.front());
-  if (loss.places == 1) return (number == 1 ? loss.what + ' ' + first : fmt::format("any one of {} {}s", number, loss.what)) + " fails";
+  if (loss.places == 1)
+    return (number == 1   ? loss.what + ' ' + first
+            : number == 2 ? "either of the two " + loss.what + 's'
+                          : fmt::format("any one of the {} {}s", number, loss.what)) +
+           " fails";
   if (number == 1) return "zones " + first + " both fail";
   if (number == zones * (zones - 1) / 2) return "any two of the " + (zones == 3 ? "three" : std::to_string(zones)) + " zones fail";
   return fmt::format("any of {} pairs of zones fails, such as {}", number, first);
@@ -81,17 +85,18 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
   return survived.empty() ? words : words + ". The cluster survives the loss of any one " + survived;
 }
 
-// For example ", for 53 USD a month more".
+// For example " and costs an extra 53 USD a month".
 std::string price_said(std::optional<double> per_month, const std::string& currency) {
   if (!per_month) return {};
   if (std::fabs(*per_month) < 0.5) return ", at no extra cost";
-  return ", for " + analysis::money_said(std::fabs(*per_month), currency) + " a month " + (*per_month > 0 ? "more" : "less");
+  const std::string amount = analysis::money_said(std::fabs(*per_month), currency) + " a month";
+  return (*per_month > 0 ? " and costs an extra " : " and lowers the cost by ") + amount;
 }
 
 std::string price_said(const Improvement& change, const std::string& currency) {
   if (change.kind != Improvement::Kind::staff) return price_said(change.per_month, currency);
   return std::fabs(change.per_month.value_or(0)) < 0.5 ? ", at the cost of more staff time"
-                                                       : price_said(change.per_month, currency) + " plus staff costs";
+                                                       : price_said(change.per_month, currency) + ", not counting staff time";
 }
 
 void add_settings(const std::vector<Setting>& settings, std::vector<analysis::AnswerLine>& lines) {
@@ -114,7 +119,7 @@ std::string loss_clause(double lost_s) {
 std::string protection_said(const Protection& protection) {
   const SiteLoss &now = protection.now, &then = protection.then;
   const bool loses_less = then.loses_at_most_s != now.loses_at_most_s;
-  return ". After a disaster, " + (loses_less ? loss_clause(then.loses_at_most_s.value_or(0)) + " and " : "") +
+  return ". If a disaster then destroys the cluster, " + (loses_less ? loss_clause(then.loses_at_most_s.value_or(0)) + " and " : "") +
          analysis::recovery_words(then.elsewhere_s + then.restoring_s);
 }
 
@@ -149,13 +154,13 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
     const bool gains_most = &one != best && &one == &*most_effective && best != nullptr;
     const char* label = gains_most ? "Biggest gain" : "Other change";
     // Another change may save more downtime, so the line says in what sense this one gains most.
-    const char* why = gains_most ? ". No other change prevents as many failed requests" : "";
+    const char* why = gains_most ? ". It also prevents more failed requests than any other change" : "";
     lines.push_back({&one == best ? "Best change" : label, improvement_said(one, currency) + why +
                                                                (one.ranking && !share_certainty ? ". " + gain_certainty_said(*one.ranking) : "") +
                                                                (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
     if (&one == best || (best != nullptr && best->is_protection && i == 1 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
-  if (share_certainty) lines.push_back({"Confidence", "in a sensitivity analysis of the failure rates, each of these changes helps in every trial"});
+  if (share_certainty) lines.push_back({"Confidence", "each of these changes helps in every trial with varied failure rates"});
 }
 
 // A practice is no setting, so it has no line to write. It is named if no change is listed, or if it saves more than any.
@@ -235,7 +240,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     if (figures.find(analysis::named::downtime) == nullptr) lines.front().words = "not known, because the run was stopped too early";
     const RequestLosses losses = request_losses(evaluation, c);
     if (const auto causes = request_causes(losses); !causes.empty())
-      lines.push_back({"Requests fail", "most often because of " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
+      lines.push_back({"Requests fail", "mainly because of " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});
     if (const analysis::AnswerLine causes = analysis::causes_line(figures, most_causes); !causes.words.empty())
       lines.push_back({"Downtime", "comes mainly from " + causes.words});
     lines.push_back({"Weak point", weakest_words(evaluation.world(), c, figures)});

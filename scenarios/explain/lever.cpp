@@ -48,9 +48,8 @@ std::optional<Lever> better_practice(const Variants& variants, std::size_t clust
     settings.push_back(
         {mode.rollout ? "operations.upgrades.restart" : "faults." + mode.name + ".duration", analysis::fixed(mode.duration.sample_mean_s(), 3) + 's'});
   }
-  const std::string verb = split->practice->is_planned ? "finish " : "detect and repair ";
-  const Improvement change{
-      .what = verb + analysis::faults_called(split->practice->mode) + " in half the time", .settings = settings, .kind = Improvement::Kind::staff};
+  const std::string verb = split->practice->is_planned ? "halve the time to finish " : "halve the time to recover from ";
+  const Improvement change{.what = verb + analysis::faults_called(split->practice->mode), .settings = settings, .kind = Improvement::Kind::staff};
   return Lever({variants, cluster, change, variants.of(std::move(changed))});
 }
 

@@ -214,7 +214,7 @@ class Changes {
     spread(3, settings);
     if (product_of(cluster_).in_sync)  // The default socket buffers would throttle the replication between regions.
       for (const char* buffer : {"inSync.receiveBuffer", "inSync.sendBuffer"}) settings.push_back(of_cluster(buffer, "0B"));
-    add(say("spread the {broker}s over three regions by adding ") + *second + " and " + *third + ", which increases latency", std::move(settings));
+    add(say("spread the {broker}s over three regions by adding ") + *second + " and " + *third + " (this increases latency)", std::move(settings));
   }
 
   const Scenario& scenario_;

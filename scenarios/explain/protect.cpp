@@ -12,7 +12,7 @@ std::optional<Protection> protection_of(const Variants& variants, std::size_t cl
     protection.what = "keep backups in another region";
     protection.settings.push_back({"operations.backup.place", "another-region"});
   } else if (!protection.now.loses_at_most_s) {
-    protection.what = "copy the data to another region every day";
+    protection.what = "back up the data to another region every day";
     protection.settings.push_back({"operations.backup", "{every: 24h}"});
   }
   if (!scenario.operations || !scenario.operations->standby) {

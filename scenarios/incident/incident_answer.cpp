@@ -34,7 +34,7 @@ void add_latency(const Played& played, const IncidentResult& result, analysis::S
   const workload::Timeline& timeline = played.timeline;
   if (timeline.latency.count() == 0) return;
   const std::optional<Duration> usual = usual_latency(played);
-  answer.lines.push_back({"Latency", "p99 " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) + " over the whole simulation" +
+  answer.lines.push_back({"Latency", "the p99 latency is " + analysis::time_said(seconds(timeline.latency.quantile(0.99))) + " over the whole simulation" +
                                          (usual ? ", compared with " + analysis::time_said(seconds(*usual)) + " before the fault" : std::string())});
   if (!result.recovery_words.empty()) answer.lines.push_back({"Recovery", result.recovery_words});
 }
@@ -50,7 +50,7 @@ std::string outage_words(const std::vector<OutageStatement>& outages) {
 void add_stop(const IncidentResult& result, const std::vector<OutageStatement>& outages, analysis::ShortAnswer& answer) {
   if (result.stopped.value.value_or(0) <= 0 || std::ranges::count(outages, OutageStatement::About::partitions, &OutageStatement::about) > 0) return;
   const IncidentResult::Figure& stopped = result.stopped;
-  answer.lines.push_back({"Stopped", stopped.text + ' ' + stopped.label + (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
+  answer.lines.push_back({"Stopped", "the longest time " + stopped.label + " is " + stopped.text + (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
 }
 
 // Adds a line about acknowledged data that is lost.
@@ -77,7 +77,8 @@ std::string rejected_words(const Played& played, const Gap& gap) {
   const auto count = [&](Rejected reason) { return played.timeline.total.rejected[static_cast<std::size_t>(reason)]; };
   std::vector<std::string> parts;
   const auto add = [&](std::uint64_t number, const char* why) {
-    if (number > 0) parts.push_back((parts.empty() ? analysis::number_of(number, "request", "requests") : analysis::grouped(number)) + ' ' + why);
+    if (number > 0)
+      parts.push_back((parts.empty() ? analysis::number_of(number, "request is rejected", "requests are rejected") : analysis::grouped(number)) + ' ' + why);
   };
   const std::uint64_t without_quorum = played.timeline.total.without_quorum;
   add(count(Rejected::request_limit), "by back pressure (overload)");
@@ -91,7 +92,7 @@ std::string rejected_words(const Played& played, const Gap& gap) {
     if (interval.from >= gap.from && interval.to <= gap.to) in_gap += interval.counts.rejected_in_all();
   if (in_gap == 0 || gap.length() < 1s) return analysis::listed(parts);
   const bool is_all = in_gap == played.timeline.total.rejected_in_all();
-  return analysis::listed(parts) + ". The outage accounts for " + (is_all ? "all" : analysis::grouped(in_gap)) + " of these rejections";
+  return analysis::listed(parts) + ". " + (is_all ? "All" : analysis::grouped(in_gap)) + " of these rejections occur during the outage";
 }
 
 void add_retries(const Played& played, analysis::ShortAnswer& answer) {
@@ -100,11 +101,10 @@ void add_retries(const Played& played, analysis::ShortAnswer& answer) {
   if (all.client_retries == 0) return answer.lines.push_back({"Retries", "none"});
   const Amplification times = amplification_of(played.timeline);
   const std::string successes = all.completed_by_retry == all.client_retries
-                                    ? "every retry succeeds"
+                                    ? "all retried requests succeed in the end"
                                     : analysis::number_of(all.completed_by_retry, "retry succeeds", "retries succeed");
-  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes +
-                                         ". They send " + analysis::fixed(times.overall, 2) + " times the normal load on average, and " +
-                                         analysis::fixed(times.peak, 1) + " times the normal load at the peak"});
+  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes + ". Retries multiply the load by " +
+                                         analysis::fixed(times.overall, 2) + " on average, and by " + analysis::fixed(times.peak, 1) + " at the peak"});
 }
 
 void add_exports(const Played& played, analysis::ShortAnswer& answer) {
@@ -213,7 +213,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   for (analysis::AnswerLine& line : sickness_lines(played, scenario.clusters[played.incident.cluster])) answer.lines.push_back(std::move(line));
   if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
   if (const auto start = longest_start_words(played))
-    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("restarting the slowest {broker} takes ") + *start});
+    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("the slowest restart of a {broker} takes ") + *start});
   add_lost_data(played, answer);
   add_latency(played, result, answer);
   add_lost_writer(played, answer);

@@ -102,9 +102,16 @@ bool separates(const std::vector<workload::Interval>& intervals, const Period& p
 }
 
 // " for 3 min, from 1:00 on"
+// A request that is in flight when a fault begins was sent a moment earlier. The text names the time of that fault.
+std::string start_text(const Period& period, const Played& played) {
+  const auto follows = [&](const IncidentFault& fault) { return period.from < fault.from && fault.from - period.from < 1s && fault.from < period.to; };
+  const auto fault = std::ranges::find_if(played.faults, follows);
+  return clock_text(fault != played.faults.end() ? fault->from : period.from);
+}
+
 std::string when_words(const Period& period, const Played& played, const char* bound = "") {
   const bool is_open = period.to >= Instant{} + played.incident.length;
-  return std::string(" for ") + bound + analysis::time_said(seconds(period.length())) + ", starting at " + clock_text(period.from) +
+  return std::string(" for ") + bound + analysis::time_said(seconds(period.length())) + ", starting at " + start_text(period, played) +
          (is_open ? " and lasting to the end" : "");
 }
 
@@ -275,7 +282,7 @@ std::string other_causes(const Played& played, const std::vector<OutageStatement
     if (std::ranges::any_of(said, [&](const OutageStatement& one) { return !one.why.empty() && one.from == period.from; })) continue;
     const std::string_view name = words_of(cause_in(played, period)).name;
     const auto known = std::ranges::find_if(causes, [&](const auto& cause) { return cause.first == name; });
-    (known != causes.end() ? *known : causes.emplace_back(name, std::vector<std::string>())).second.push_back(clock_text(period.from));
+    (known != causes.end() ? *known : causes.emplace_back(name, std::vector<std::string>())).second.push_back(start_text(period, played));
   }
   std::string words;
   for (auto& [name, times] : causes) {

@@ -387,9 +387,9 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   const Cluster& cluster = scenario.clusters[played.incident.cluster];
   const std::string commands = command_words(cluster);
   analysis::Book book;
-  book.title = "Incident '" + played.incident.name + "' in " + (scenario.clusters.size() > 1 ? "the cluster " + cluster.name + " of " : "") +
-               scenario.metadata.name + ", simulated for " + analysis::exact_time_said(seconds(played.incident.length)) +
-               analysis::scope_said({&product_of(cluster).words, 1});
+  book.title = (played.incident.name == "default" ? "An incident in " : "Incident '" + played.incident.name + "' in ") +
+               (scenario.clusters.size() > 1 ? "the cluster " + cluster.name + " of " : "") + scenario.metadata.name + ", simulated for " +
+               analysis::exact_time_said(seconds(played.incident.length)) + analysis::scope_said({&product_of(cluster).words, 1});
   for (std::size_t f = 0; f < std::min(most_told, played.faults.size()); ++f) book.headline.push_back(fault_line(played.faults[f]));
   if (played.faults.size() > most_told) book.headline.push_back("The script has " + counted(played.faults.size() - most_told, "more faults") + ".");
   if (played.too_late > 0) book.headline.push_back(counted(played.too_late, "faults") + " in the script would begin after the incident ends.");

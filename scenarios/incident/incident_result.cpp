@@ -129,7 +129,7 @@ class ResultReader {
     for (const IncidentFault& other : played_.faults)
       if (other.from < fault.from && other.to <= *normal) over = std::max(over, other.to);
     const std::string note = (*normal > over ? in_words(*normal - over) + " after" : "at") + " the end of the fault" + (over > fault.to ? "s" : "");
-    return {time, "the cluster is back to normal " + note + " (" + in_words(time) + " after the start of the fault)", note};
+    return {time, "the cluster is back to normal " + note + ". The disruption lasts " + in_words(time) + " in total", note};
   }
 
   // The end of the last outage or period of failures that begins before `before`. At least the start of the fault.

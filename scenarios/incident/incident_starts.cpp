@@ -59,9 +59,9 @@ void block_hopeless_starts(const Cluster& cluster, Played& played) {
 std::string start_words(const PlayedStart& one) {
   if (!one.obstacle.empty()) return "forever, starting at " + clock_text(one.from) + ", because " + one.obstacle;
   const failure::Start& start = one.start;
-  std::string steps;
+  std::vector<std::string> steps;
   const auto add = [&](Duration time, const char* what) {
-    if (time >= least_told_step) steps += (steps.empty() ? " (" : ", ") + analysis::time_said(seconds(time)) + what;
+    if (time >= least_told_step) steps.push_back(analysis::time_said(seconds(time)) + what);
   };
   add(start.sealed, " until operators have unsealed it (assumed)");
   add(start.open, one.scans ? " to scan the log" : " to load the state");
@@ -69,7 +69,8 @@ std::string start_words(const PlayedStart& one) {
     add(start.replay, " to replay the log");
   else
     add(start.catch_up, start.needs_snapshot ? " to receive a snapshot" : " to receive the log");
-  return analysis::time_said(seconds(start.counts())) + ", starting at " + clock_text(one.from) + steps + (steps.empty() ? "" : ")");
+  return analysis::time_said(seconds(start.counts())) + ", starting at " + clock_text(one.from) +
+         (steps.empty() ? "" : ". This includes " + analysis::listed(steps));
 }
 
 std::vector<std::string> start_lines(const Played& played) {

@@ -118,6 +118,8 @@ std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
   if (!limits.empty())
     lines.push_back({"Recovery", fmt::format("{} if any one {} is destroyed. This does not cover temporary outages or mistakes",
                                              analysis::listed(limits), needs.has_own_sites() ? "hall or site" : "zone or region")});
+  if (const std::optional<Duration> rebuild = rebuild_limit(needs))
+    lines.push_back({"Broker rebuild", "at most " + limit(*rebuild) + (needs.rebuild ? "" : " (assumed)")});
   if (const auto trips = given_trips(needs.premises); !trips.empty()) lines.push_back({paper_trips_label, trips_said(trips)});
   if (needs.business.latency) lines.push_back({"Latency", "at most " + analysis::time_said(seconds(*needs.business.latency))});
   if (needs.budget) lines.push_back({"Budget", analysis::money_said(cost::value_of(needs.budget->micros), needs.budget->currency) + " a month"});
@@ -129,6 +131,7 @@ std::vector<std::string> further_requirements(const Advice& advice, const std::v
   namespace named = analysis::named;
   const Needs& needs = advice.needs;
   std::set<std::string_view> listed{named::uptime_all, named::demand_met, named::uptime_promise, named::zones, named::cost_month};
+  if (rebuild_limit(needs)) listed.insert(named::rebuild);
   if (!needs.start)
     listed.insert({named::rto, named::rpo, named::latency_p99, named::regions_outside, named::requests_succeeded, named::throughput_healthy, zone_outage_metric});
   std::vector<std::string> all;

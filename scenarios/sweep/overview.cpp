@@ -251,10 +251,14 @@ Overview::Reason Overview::reason() const {
   if (varies_only_timeout()) return {timeout_reason() + that("works", "meets")};
   if (rivals == 1) {
     const auto costs_otherwise = [&](const Figures& other) { return analysis::printed_cost(other.cost) != analysis::printed_cost(picked.cost); };
-    return {"the only one" + that("works", "meets"), is_priced && std::any_of(points_.begin(), points_.end(), costs_otherwise)};
+    return {"it is the only design" + that("works", "meets"), is_priced && std::any_of(points_.begin(), points_.end(), costs_otherwise)};
   }
-  const std::string among = analysis::grouped(rivals) + that("work", "meet");
-  Reason reason{(is_by_total() ? "the lowest yearly total of " : is_priced ? "the cheapest of " : "the best of ") + among, !is_by_total()};
+  const std::string among = analysis::grouped(rivals) + " designs" + that("work", "meet");
+  Reason reason{(is_by_total() ? "it has the lowest yearly total of the "
+                 : is_priced   ? "it is the cheapest of the "
+                               : "it is the best of the ") +
+                    among,
+                !is_by_total()};
   if (outranked_) {
     const char* lowest = is_by_total() ? ", it ties for the lowest yearly total" : ", none is cheaper";
     reason = {"among the " + among + lowest + ", and it is safer than " + AxisWords(*space_).design(*outranked_)};

@@ -102,7 +102,7 @@ for (let i = 0; i < Number(process.argv[2]); ++i) {
 
 const members = nines('sweep etcd-three-zones --vary members=3,5,7 --vary zones=1,2,3 --method exact').trimEnd().split('\n');
 check(members.every(line => [...line].length <= 80), `the sweep does not fit a terminal:\n${members.join('\n')}`);
-check(/With 5 members instead of 3, the design costs \d+ USD more\. It loses its quorum less often \(once in 29 years instead of once in 12 years\)/.test(members.join(' ')), 'the sweep does not say what five members buy');
+check(/With 5 members instead of 3, the design costs \d+ USD more per month\. It loses quorum less often \(every 29 years instead of every 12 years\)/.test(members.join(' ')), 'the sweep does not say what five members buy');
 
 const first_screens = {
   sweep: 'sweep camunda-three-zones --load 150/s --vary zones=1,2,3 --vary machine=m6i.large,m6i.xlarge,m6i.2xlarge',

@@ -23,7 +23,7 @@ is(page, await page.locator('#library optgroup[label="Camunda: platforms"] [valu
 
 // A click applies a change. Back undoes it, also after a reload.
 is(page, page.url(), `${home}#from=camunda-three-zones`, 'the address');
-await done(page.getByRole('button', {name: /^Apply: copy the data/}).click());
+await done(page.getByRole('button', {name: /^Apply: back up the data/}).click());
 is(page, await field('Recovery plan').inputValue(), 'cold', 'the proposed plan');
 await shows(page, '[data-row=availability] .better', /^Better: \d+ min less$/);
 const [link, improved] = [page.url(), await tiles(page)];

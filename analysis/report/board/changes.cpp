@@ -68,7 +68,7 @@ class Changes {
     for (const LossKind kind : marked_failures) add_survival(kind);
     add_lost_data(LossKind::region_destroyed, "if a " + place_called(LossKind::region, to) + " is destroyed");
     add_lost_data(LossKind::zone_destroyed, "if a " + place_called(LossKind::zone, to) + " is destroyed");
-    add_lost_data(LossKind::deletion, "after a deletion");
+    add_lost_data(LossKind::deletion, "after an accidental deletion");
     add_tolerance();
     add_downtime();
     add_quorum_loss();
@@ -168,7 +168,7 @@ class Changes {
     const std::string before = interval_said(was), now = interval_said(is);
     if (before == now) return;
     all_.push_back({is < was, log_ratio(was, is) / 2,
-                    fmt::format("loses its quorum {} often (once in {} instead of once in {})",
+                    fmt::format("loses quorum {} often (every {} instead of every {})",
                                 is < was ? "less" : "more", now, before)});
   }
 
@@ -179,9 +179,9 @@ class Changes {
     if (was <= 0 || !throughput_matters.is_exceeded(was, is)) return;
     const double ratio = is / was;
     const std::string by =
-        ratio >= 3 ? said(ratio) + " times as much"
+        ratio >= 3 ? said(ratio) + " times the"
                    : fmt::format("{:.0f} % {}", 100 * std::fabs(ratio - 1), ratio > 1 ? "more" : "less");
-    all_.push_back({ratio > 1, log_ratio(was, is), "sustains " + by + " load"});
+    all_.push_back({ratio > 1, log_ratio(was, is), "has " + by + " capacity"});
   }
 
   void add_time(const char* metric, const char* verb, Margin margin) {
@@ -210,7 +210,7 @@ std::string balance_said(const Changes& changes) {
   const std::string gains = clauses_of(changes.gains()), losses = clauses_of(changes.losses());
   if (gains.empty())
     return losses.empty() ? "brings no measurable improvement"
-                          : "brings no measurable improvement, and " + losses;
+                          : "brings no measurable improvement. Instead, it " + losses;
   return losses.empty() ? gains : gains + ". However, it " + losses;
 }
 
@@ -331,7 +331,7 @@ std::string effect_said(const Design& from, const Design& to, std::span<const st
   std::string balance = balance_said(Changes(from, to, varied));
   const auto was = price_of(from), is = price_of(to);
   if (!was || !is || *was == *is || currency_of(from) != currency_of(to)) return balance;
-  return "costs " + cost_difference(from, to).words + ". It " + balance;
+  return "costs " + cost_difference(from, to).words + " per month. It " + balance;
 }
 
 std::optional<Step> step_to(const Design& design, const Design* base, const Shown& shown,

@@ -149,9 +149,10 @@ void put_throughput(const Shown& shown, Board& board) {
 
 // The usual columns and the marks show these, or no reader would compare designs by them.
 bool needs_no_column(const std::string& metric) {
-  constexpr std::array shown{named::cost_month,      named::uptime_all,      named::nines,
-                             named::downtime,        named::demand_met,      named::throughput_healthy,
-                             named::backup_interval, named::recommended_size};
+  constexpr std::array shown{named::cost_month,      named::uptime_all,       named::nines,
+                             named::downtime,        named::demand_met,       named::throughput_healthy,
+                             named::backup_interval, named::recommended_size, named::cpu_baseline,
+                             named::rebuild};
   return std::ranges::count(shown, metric) > 0 || metric.starts_with("layout.") ||
          metric.starts_with("loss.") || metric == in_bytes(named::throughput_healthy);
 }

@@ -97,9 +97,9 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "Each design's yearly downtime includes {} from operator errors and bugs{}. The quorum loss column "
-      "leaves out these faults, which add {} quorum losses per year.",
-      span_said(*minutes, " min"), is_assumed ? ", whose rates are assumed" : "", span_said(*losses));
+      "Operator errors and bugs cause {} of each design's yearly downtime{}. They also cause {} quorum "
+      "losses per year, which the table does not count.",
+      span_said(*minutes, " min"), is_assumed ? " (at assumed rates)" : "", span_said(*losses));
 }
 
 std::string lost_data_note(const Shown& shown, LossKind outage, LossKind destruction) {
@@ -181,7 +181,7 @@ std::string commands_note(const Shown& shown) {
   const auto differs = [&](const Design* design) { return counted(*design) != counted(*shown.front()); };
   if (std::ranges::none_of(shown, differs)) return {};
   return by_design(shown, counted, [](const std::string& commands, const Called& designs, bool) {
-    return "The throughput of " + designs.name + " is given in " + commands + " per second";
+    return "For " + designs.name + ", the throughput is in " + commands + " per second";
   });
 }
 

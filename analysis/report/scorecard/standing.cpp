@@ -44,8 +44,8 @@ Ahead both(Ahead one, Ahead other) { return static_cast<Ahead>(static_cast<unsig
 std::string longer_failure_said(const LossOutcome& is, const LossOutcome& could) {
   constexpr double all = 0.995;
   const std::string own = failing_said(is, is.share < all ? " of the requests fail" : " requests fail");
-  if (is.share >= all && could.share >= all) return own + " instead of " + time_said(could.seconds);
-  return own + ", whereas in the other design " + failing_said(could, " fail");
+  if (is.share >= all && could.share >= all) return own + ", compared with " + time_said(could.seconds) + " in the other design";
+  return own + ". In the other design, " + failing_said(could, could.share < all ? " of the requests fail" : " requests fail");
 }
 
 }  // namespace
@@ -56,7 +56,8 @@ std::string condition_of(const ScoreRow& row, const std::string& title) {
   std::string noun = title.empty() ? with_nouns(row.title, {}, {}) : title.substr(0, title.rfind(' ' + verb));
   noun.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(noun.front())));
   const bool are_many = noun.starts_with("all ");
-  return "if " + (are_many || noun == "data" ? noun : "a " + noun) + (verb == "fails" ? " " : are_many ? " are " : " is ") + verb;
+  if (noun == "data") return "if data is " + verb + " by accident";
+  return "if " + (are_many ? noun : "a " + noun) + (verb == "fails" ? " " : are_many ? " are " : " is ") + verb;
 }
 
 DesignStanding::DesignStanding(const Metrics& metrics, DesignVerdict::Kind verdict, std::string_view cluster) : verdict_(verdict) {
@@ -171,7 +172,9 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   const std::vector<std::string> all = given_up(chosen, other);
   std::string words;
   for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : ". ") + capitalized(all[i]);
-  return all.size() > most ? words + ". It is also less safe in " + number_of(all.size() - most, "other respect", "other respects") : words;
+  return all.size() > most
+             ? words + ". The other design is also safer in " + (all.size() == most + 1 ? "one more kind" : "further kinds") + " of failure"
+             : words;
 }
 
 std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<const DesignStanding> rivals) {
@@ -189,7 +192,7 @@ std::string less_safe_said(const DesignStanding& chosen, const DesignStanding& o
   const std::string clauses = given_up_said(chosen, other);
   if (clauses.empty()) return {};
   const bool gains_more = given_up(other, chosen).size() > given_up(chosen, other).size();
-  return (gains_more ? "in some ways less safe than " : "less safe than ") + name_of_other + ". " + clauses;
+  return "less safe than " + name_of_other + (gains_more ? " in some failures" : "") + ". " + clauses;
 }
 
 void Shortlist::add(std::uint64_t design, DesignStanding standing) {

@@ -30,6 +30,7 @@ std::string appended_sentence(const Score& score) {
   if (metric == named::latency_p99) return "The p99 latency is " + (score.is_known ? score.words : unknown);
   if (metric == named::tolerated) return score.is_known ? "The cluster tolerates " + score.text : "The fault tolerance is " + unknown;
   const std::string failure = "After a" + score.title.substr(score.title.rfind(' ')) + " fails, ";
+  if (score.value == 0.0) return failure + "the cluster stops";
   return failure + (score.is_known ? "the cluster sustains " + score.text : "the throughput is " + unknown);
 }
 

@@ -102,16 +102,16 @@ std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
   std::string words = "This ";
-  words += has_totals(advice)   ? "design has the lowest yearly total (within 1 %) of the designs that meet every requirement"
-           : advice.is_simplest ? "is the simplest design that costs at most 3 % more than the cheapest one we found for your requirements"
+  words += has_totals(advice)   ? "design meets every requirement. Its annual cost, including the cost of downtime, is within 1 % of the lowest"
+           : advice.is_simplest ? "design is simpler to operate than the cheapest one that meets your requirements, and costs at most 3 % more"
                                 : "is the cheapest design we found that meets every requirement";
   std::vector<std::string> limits;
-  if (passes_over_layout(advice)) limits.emplace_back("at least 3 zones");
+  if (passes_over_layout(advice)) limits.emplace_back("3 or more zones");
   if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("a single region");
   if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
     limits.emplace_back(storage_called(advice.choice->design.installation->storage.value()));
   if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) limits.emplace_back("no tiered storage");
-  if (!limits.empty()) words += ". The choice was limited to designs with " + analysis::listed(limits);
+  if (!limits.empty()) words += ". By default, nines recommends only designs with " + analysis::listed(limits);
   words += needs.lasting ? ". The layout is sized for year 3." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" However, only the {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +

@@ -41,7 +41,8 @@ std::string brief_cost_words(const Advice& advice) {
   lacks.emplace_back("taxes");
   std::string words = money(choice) + " a month";
   if (advice.whole && advice.whole->figures.cost > choice.figures.cost)
-    words += std::string(advice.needs.start ? "" : " for the brokers") + ", " + money(*advice.whole) + " for the whole installation";
+    words +=
+        std::string(advice.needs.start ? " for this scenario" : " for the brokers") + ", or " + money(*advice.whole) + " for the whole installation";
   return words + ", excluding " + analysis::listed(lacks);
 }
 

@@ -56,6 +56,8 @@ std::string shortage_said(const Claim& limit, const Needs& needs) {
   if (const auto found = of_part.find(limit.subject); found != of_part.end())
     return product_of(needs).words.say(found->second);
   if (limit.metric == analysis::named::recommended_size) return "the vendor recommends larger machines";
+  if (limit.metric == analysis::named::rebuild)
+    return product_of(needs).words.say("a {broker} takes too long to rebuild");
   if (limit.metric == analysis::named::cost_month) return "the bill exceeds the budget";
   if (limit.subject != "requirement") return "the design cannot work";
   return "it misses the requirement on " + analysis::metric_called(limit.metric);
@@ -68,7 +70,7 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
     case load_limit:
     case reserve:
       return fmt::format(
-          "the normal load exceeds {}{}, at which point {}", grown_load_said(needs, claim.times),
+          "the normal load exceeds {}{}. Beyond that, {}", grown_load_said(needs, claim.times),
           needs.peak_per_s ? " and its peaks " + load_amount(rounded_down(claim.times * needs.peak()), needs)
                            : "",
           shortage_said(claim, needs));

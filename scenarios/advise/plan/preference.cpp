@@ -6,6 +6,7 @@
 
 #include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/price_list.hpp"
+#include "scenarios/run/figures/parts.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -31,6 +32,21 @@ std::pair<int, int> complexity_of(const Choices& choices, const Arrangement& lay
   return {layout.brokers + missing + machines_beside_brokers(all), missing > 0 ? layout.brokers : 0};
 }
 
+std::optional<Preferred> simplest_near_cheapest(const Choices& choices, PriceList& prices, Judge& judge,
+                                                Aim aim, const Judge::Among& among) {
+  const std::optional<std::uint64_t> cheapest = judge.cheapest(aim, among);
+  if (!cheapest) return std::nullopt;
+  Preferred found{*cheapest, *cheapest};
+  const double least = prices.of(*cheapest).cost;
+  if (!std::isfinite(least)) return found;
+  aim.cost = std::min(aim.cost, (1 + price_of_simplicity) * least);
+  const auto is_rival = [&](std::uint64_t design) {
+    return is_simpler(choices, design, found.design) && among(design);
+  };
+  while (const std::optional<std::uint64_t> simpler = judge.cheapest(aim, is_rival)) found.design = *simpler;
+  return found;
+}
+
 }  // namespace
 
 int machines_of(const Design& design) {
@@ -46,19 +62,21 @@ bool is_simpler(const Choices& choices, std::uint64_t one, std::uint64_t other) 
          complexity_of(choices, own) < complexity_of(choices, rival);
 }
 
-std::optional<Preferred> preferred_design(const Choices& choices, PriceList& prices, Judge& judge, Aim aim,
-                                          const Judge::Among& among) {
-  const std::optional<std::uint64_t> cheapest = judge.cheapest(aim, among);
-  if (!cheapest) return std::nullopt;
-  Preferred found{*cheapest, *cheapest};
-  const double least = prices.of(*cheapest).cost;
-  if (!std::isfinite(least)) return found;
-  aim.cost = std::min(aim.cost, (1 + price_of_simplicity) * least);
-  const auto is_rival = [&](std::uint64_t design) {
-    return is_simpler(choices, design, found.design) && among(design);
-  };
-  while (const std::optional<std::uint64_t> simpler = judge.cheapest(aim, is_rival)) found.design = *simpler;
-  return found;
+Aim without_availability(Aim aim) {
+  aim.uptime = aim.promise = aim.succeeded = 0;
+  std::erase_if(aim.lines, [](const Expectation& line) { return !is_calculated(line); });
+  return aim;
+}
+
+std::optional<Preferred> preferred_design(const Choices& choices, PriceList& prices, Judge& judge,
+                                          const Aim& aim, const Judge::Among& among) {
+  // Simulations take long, so formulas choose a design first. It is usually the only one to be simulated.
+  if (judge.must_simulate()) {
+    const auto likely = simplest_near_cheapest(choices, prices, judge, without_availability(aim), among);
+    if (!likely || judge.cheapest(aim, [&](std::uint64_t design) { return design == likely->design; }))
+      return likely;
+  }
+  return simplest_near_cheapest(choices, prices, judge, aim, among);
 }
 
 }  // namespace nines::scenarios

@@ -22,8 +22,11 @@ struct Preferred {
   std::uint64_t cheapest = 0;  // It differs from `design` if a simpler one has won.
 };
 
-// The simplest design that meets the aim and costs about as much as the cheapest one.
-std::optional<Preferred> preferred_design(const Choices& choices, PriceList& prices, Judge& judge, Aim aim,
-                                          const Judge::Among& among);
+Aim without_availability(Aim aim);  // The part of the aim that formulas can judge.
+
+// The simplest design that meets the aim and costs about as much as the cheapest one. Where
+// Judge::must_simulate(), the availability of that cheapest design may be unknown.
+std::optional<Preferred> preferred_design(const Choices& choices, PriceList& prices, Judge& judge,
+                                          const Aim& aim, const Judge::Among& among);
 
 }  // namespace nines::scenarios

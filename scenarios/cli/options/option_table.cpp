@@ -222,6 +222,8 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, duration(a.needs.lost_data, 0s, century, "a duration such as 1h, or 0s"), shaping | Option::in_requirements, "max-loss"},
       {"rto", "TIME", "The RTO, such as 1h. It limits the mean time to recover after a zone or region is destroyed", of_advise,
        duration(a.needs.recovery, 0s, century, "a duration such as 1h"), Option::recorded | Option::in_requirements, "max-recovery"},
+      {"rebuild", "TIME", "Only for Kafka: the time within which a broker that has lost its disk must copy its data again (default: 8h)", of_advise,
+       duration(a.needs.rebuild, 1min, century, "a duration such as 24h"), shaping | Option::in_requirements},
       {"no-margin", "",
        "Drop the safety margin, and accept a design whose estimated throughput only just covers the load. By default, nines requires a design to "
        "sustain the load even at the low end of its estimated throughput range",

@@ -118,6 +118,7 @@ const KeysRow requirement_rows[] = {
     {"failover.", {of_cluster("raft.electionTimeout")}},
     {"latency.", {{"machine"}, of_pool("disk.type"), {"zones"}, {"rtt"}, {"load"}}},
     {"machine.", {{"machine"}}},
+    {"rebuild.", {{"brokers"}, {"partitions"}, {"machine"}, of_pool("disk.throughput")}},
     {"requests.", {{"zones"}, {"replicas"}, of_cluster("client.library"), of_cluster("client.keepAlive")}},
     {"rpo", {{"backups"}, {"operations.backup.place"}, {"regions"}}},
     {"rto", {{"recovery"}, {"regions"}, {"operations.coverage"}}},

@@ -172,8 +172,9 @@ analysis::Book book_of(const ObservedPeriod& period, const PeriodVerdict& verdic
   else if (verdict.agreement == Agreement::undecided)
     book.answer.sentences.back() += " The log fits the forecast, but is too short to confirm it.";
   book.answer.lines = {
-      {"Forecast", fmt::format("{} outages on average. 95 % of periods have at most {} outages and at most "
-                               "{} of downtime ({} periods simulated)",
+      {"Forecast", fmt::format("the mean number of outages is {}. In 95 % of the periods, the number is at "
+                               "most {} and the downtime is at most "
+                               "{} ({} periods simulated)",
                                said(mean_over(all, count)), said(percentile_over(all, count, 0.95)),
                                time_said(percentile_over(all, down, 0.95)), analysis::grouped(all.size()))},
       {"Left out",

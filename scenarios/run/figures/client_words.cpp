@@ -50,7 +50,7 @@ void add_via_parts(const ClientChoice& choice, ClientParts& all, ClientParts& fe
   all.of(choice.is_removal_given).others.push_back("a dead server is removed after " + client_time_said(via.removes_after));
   if (via.closes_connections) all.of(true).others.emplace_back("the connections to a removed server are closed");
   if (via.fails_over_after == 0ns) return;
-  const std::string failover = "the endpoint's failover to another region takes " + client_time_said(via.fails_over_after);
+  const std::string failover = "the client endpoint fails over to another region in " + client_time_said(via.fails_over_after);
   for (ClientParts* parts : {&all, &few}) parts->of(choice.is_failover_given).others.push_back(failover);
 }
 

@@ -13,6 +13,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/catalog/reader/places.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/translate/kafka/in_sync_of.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/run/figures/survived.hpp"
@@ -67,6 +68,19 @@ analysis::Metric tolerated_metric(const world::Options& world, std::size_t clust
   return metric;
 }
 
+analysis::Metric cpu_baseline_metric(const Scenario& scenario) {
+  double least = 1;
+  for (const NodePool& pool : scenario.topology.pools)
+    if (pool.machine.sustained_share > 0) least = std::min(least, pool.machine.sustained_share);
+  return exact_metric(analysis::named::cpu_baseline, least, "the catalogue of machine types");
+}
+
+analysis::Metric rebuild_metric(Duration time) {
+  analysis::Metric metric = exact_metric(analysis::named::rebuild, seconds(time), "the size of the log and the rate at which it is copied");
+  metric.unit = "s";
+  return metric;
+}
+
 // A place for backups that has no name counts as outside.
 analysis::Metric regions_outside_metric(const Scenario& scenario, const Operations& operations) {
   std::set<std::string> regions;
@@ -105,6 +119,8 @@ analysis::Metrics layout_metrics(const Scenario& scenario, const world::Options&
     analysis::Metrics own{metric_of(scenario.clusters[c], world.topology), tolerated_metric(world, c), zones_metric(world, c)};
     if (const auto share = share_of_recommended_size(scenario, scenario.clusters[c]))
       own.push_back(exact_metric(analysis::named::recommended_size, *share, "the profile's sizes"));
+    own.push_back(cpu_baseline_metric(scenario));
+    if (const std::optional<Duration> time = time_to_copy_log(world, c)) own.push_back(rebuild_metric(*time));
     if (scenario.operations && !scenario.operations->data_area.empty()) own.push_back(regions_outside_metric(scenario, *scenario.operations));
     for (analysis::Metric& metric : own) metric.name.insert(0, prefix);
     analysis::set_cluster(own, prefix);

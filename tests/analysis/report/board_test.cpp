@@ -116,14 +116,14 @@ TEST(Differences, CallNoFigureBetterThatCannotBeToldApart) {
   EXPECT_EQ(all[board::cost_column].words, "");
   EXPECT_EQ(all[board::downtime_column].words, "about the same");
   EXPECT_EQ(all[board::downtime_column].is_better, std::nullopt);
-  EXPECT_EQ(board::trade_said(one, other), "It sustains 50 % more load. Its downtime is about the same.");
+  EXPECT_EQ(board::trade_said(one, other), "It has 50 % more capacity. Its downtime is about the same.");
 }
 
 TEST(Differences, DoNotComparePutsWithProcessInstances) {
   board::Design one = Sample{.name = "one", .throughput = 200}.design();
   board::Design other = Sample{.name = "other", .throughput = 20000}.design();
   one.commands = other.commands = "process instances";
-  EXPECT_THAT(board::trade_said(one, other), HasSubstr("It sustains 100 times as much load."));
+  EXPECT_THAT(board::trade_said(one, other), HasSubstr("It has 100 times the capacity."));
   other.commands = "puts";
   EXPECT_THAT(board::trade_said(one, other), testing::Not(HasSubstr("load")));
   EXPECT_EQ(board::differences_of(one, other)[board::throughput_column].is_better, std::nullopt);
@@ -134,7 +134,7 @@ TEST(Differences, CompareMessagesOfDifferentSizesByTheirBytes) {
   board::Design large = Sample{.name = "large", .throughput = 300}.design();
   small.command_bytes = 1000;
   large.command_bytes = 10000;
-  EXPECT_THAT(board::trade_said(small, large), HasSubstr("It sustains 50 % more load."));
+  EXPECT_THAT(board::trade_said(small, large), HasSubstr("It has 50 % more capacity."));
   EXPECT_EQ(board::differences_of(small, large)[board::throughput_column].is_better, true);
 }
 
@@ -173,7 +173,7 @@ TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
   const auto effect = [](const Sample& dearer) { return board_of({{.name = "base", .error = 10}, dearer}).rows[1].step.value().effect; };
   EXPECT_EQ(effect({.name = "noisy", .cost = 200, .minutes = 45, .error = 10}), "It brings no measurable improvement.");
   EXPECT_EQ(effect({.name = "slow", .cost = 200, .minutes = 30, .throughput = 150}),
-            "It saves 30 min of downtime a year. However, it sustains 25 % less load.");
+            "It saves 30 min of downtime a year. However, it has 25 % less capacity.");
 }
 
 TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
@@ -187,8 +187,7 @@ TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(alike.notes.front(),
-              HasSubstr("includes 20 min from operator errors and bugs. The quorum loss column leaves out these faults, which add 0.8"));
+  EXPECT_THAT(alike.notes.front(), HasSubstr("bugs cause 20 min of each design's yearly downtime. They also cause 0.8 quorum losses per year"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

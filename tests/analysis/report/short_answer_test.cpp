@@ -58,7 +58,8 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "\n"
             "  Verdict         ✓ met: uptime.all >= 99.95%\n"
             "  Cost            652 USD a month, without licence\n"
-            "  Availability    99.986 %: 74 min of downtime a year (range 45 min to 202 min)\n"
+            "  Availability    99.986 %: 74 min of downtime a year (45 min at low failure\n"
+            "                  rates, 202 min at high ones)\n"
             "  Requests        99.984 % succeed at the first attempt\n"
             "  Latency (p99)   80 ms\n"
             "  Quorum loss     0.88 per year, lasting 46 min on average\n"
@@ -140,7 +141,7 @@ TEST(ShortAnswer, BeginsWithALoadThatIsNotCarried) {
   Report report = three_zones();
   report.subject.clusters[0].demand_per_s = 500;
   ASSERT_EQ(short_answer(report).alarms.size(), 1u);
-  EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load: it sustains 292/s when healthy, but the load is 500/s"));
+  EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load. It sustains 292/s when healthy, but the load is 500/s"));
   EXPECT_THAT(json(report), HasSubstr("too small for its load"));
   EXPECT_THAT(markdown(report).substr(0, 400), HasSubstr("too small for its load"));
 

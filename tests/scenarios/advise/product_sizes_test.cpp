@@ -73,7 +73,7 @@ TEST(ProductSizes, TheAdviceForKafkaSizesThreeControllersAndSaysSo) {
   ASSERT_NE(throughput, answer.lines.end());
   const std::string carried = throughput->words.substr(0, throughput->words.find(' ')) + "/s";
   EXPECT_THAT(answer.alarms, testing::Contains(HasSubstr("This one comes closest, with " + carried)));
-  EXPECT_THAT(answer.alarms, testing::Contains(HasSubstr("it sustains " + carried)));
+  EXPECT_THAT(answer.alarms, testing::Contains(HasSubstr("It sustains " + carried)));
 }
 
 }  // namespace nines::scenarios::product_sizes_test

@@ -45,8 +45,16 @@ class Prices(unittest.TestCase):
     def test_kafka_fetches_from_followers_and_names_a_costly_assumption(self):
         answer = self.nines("advise --profile kafka-4 --region us-east-1 --load 20MB/s --retention 3days")
         self.assertTrue(self.design()["cluster"]["inSync"]["followerFetching"])
-        self.assertRegex(answer, r"The assumed daily backup accounts for \d\d % of the bill")
-        self.assertNotIn("The assumed retention", answer)
+        self.assertRegex(answer, r"The default daily backup accounts for \d\d % of the bill")
+        self.assertNotIn("default retention", answer)
+
+    def test_burstable_machines_miss_a_stated_requirement(self):
+        self.nines("advise --profile nats-2.14 --region us-east-1 --load 100/s")
+        pool = "--set topology.nodePools.brokers.type=t4g.large"
+        self.nines("run advice.yaml --method exact")
+        with self.assertRaises(subprocess.CalledProcessError) as failed:
+            self.nines(f"run advice.yaml --method exact {pool}")
+        self.assertIn("Not met: machine.cpu_baseline >= 100%", failed.exception.stdout)
 
     def test_the_price_of_another_platform_is_explained(self):
         answer = self.nines("advise --profile etcd-3.6 --region us-east-1 --load 100/s --platform kubernetes,vm")

@@ -94,7 +94,7 @@ class BusinessCase(unittest.TestCase):
     def test_larger_disks_are_advised_from_their_break_even_on(self):
         call = "advise --region frankfurt --machine m7i.xlarge --only regions=1 --only brokers=3 --only partitions=3 --downtime-cost "
         even = amount(r"with disks of \d+ GiB\..*less than # USD, the total is lowest with the option “Disks of", self.nines(call + "100000"))
-        self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"type m7i.xlarge\. .*more than .* with the option “Disks of")
+        self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"own m7i.xlarge machine\. .*more than .* with the option “Disks of")
 
     def test_a_sweep_recommends_the_lowest_total_and_writes_the_lowest_bill(self):
         said = self.nines("sweep three.yaml --vary members=1,3 --set 'expect=uptime.all >= 99%' --write best.yaml")

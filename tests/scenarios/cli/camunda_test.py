@@ -85,7 +85,7 @@ class Camunda(unittest.TestCase):
 
     def test_the_peak_must_be_carried(self):
         run = "run camunda-three-zones --method exact --enforce --set cluster.load.peak="
-        self.assertIn("100 needed, 200 at peaks", self.nines(run + "200/s"))
+        self.assertIn("the load is 100/s, with peaks of 200/s", " ".join(self.nines(run + "200/s").split()))
         self.assertIn("too small", self.nines(run + "300/s", code=4))
 
 

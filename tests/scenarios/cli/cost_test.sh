@@ -86,7 +86,7 @@ one_error
 # Prices that are older than half a year cause a warning.
 expect 0 "stale prices, in short" "$NINES" cost golden.yaml --as-of 2025-06-01
 silent err
-says out "sources are more than six months old"
+says_in_a_line "of them are more than six months old"
 expect 0 "stale prices" "$NINES" cost golden.yaml --full --as-of 2025-06-01
 says err "the price source 'infracost-ebs' dates from 2024-07-01, 335 days before 2025-06-01"
 expect 0 "stale prices, quietly" "$NINES" cost golden.yaml --as-of 2025-06-01 -q

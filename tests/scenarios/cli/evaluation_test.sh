@@ -30,7 +30,7 @@ awk 'NR == 1 { first = $1 } $1 > 0.98 * first && $1 < 1.02 * first { ++same } EN
 
 expect 0 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
 says out "availability reaches 99.99 % in"
-says out "of downtime a year (range "
+says out "min at low failure"
 says out "nines explain camunda-three-zones --set cluster.state=2GiB"
 
 expect 0 "few years of what only a simulation knows" "$NINES" run small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'

@@ -13,7 +13,7 @@ cmp -s out first || fail "one seed, two answers"
 # Every metric has a unit and a method. It has an interval, or its method is exact.
 awk -F, 'NR > 1 && $1 != "failover.mean" && $6 != "no failovers seen" && ($5 == "" || $6 == "" || ($3 == "" && $4 == "")) { print; bad = 1 } END { exit bad }' out || fail "a number without unit, method or interval"
 expect 0 "as JSON" "$NINES" run five.yaml --method exact --format json
-sed -E '/"(layout.survives_zone|(impact|loss)\..*share)"/,/}/d' out | grep -qiE 'infinity|[^a-z]nan|"value": 1\.0[^0-9]' && fail "what was never seen is no certainty"
+sed -E '/"(layout.survives_zone|machine.cpu_baseline|(impact|loss)\..*share)"/,/}/d' out | grep -qiE 'infinity|[^a-z]nan|"value": 1\.0[^0-9]' && fail "what was never seen is no certainty"
 expect 0 "as HDF5" "$NINES" run five.yaml --method exact -o five.h5
 [ -s five.h5 ] || fail "no file"
 
@@ -22,7 +22,7 @@ sed '/^faults:/,$d' small.yaml >quiet.yaml
 for kind in table json csv markdown; do
   expect 0 "nothing fails, $kind" "$NINES" run --full quiet.yaml --method exact --format $kind
   says out "no failure mode is enabled"
-  grep -v layout.survives_zone out | grep -qiE '[^a-z]inf(inity)?([^a-z]|$)|100 %|99\.9999' && fail "nothing that fails is no certainty ($kind)"
+  grep -v -e layout.survives_zone -e machine.cpu_baseline out | grep -qiE '[^a-z]inf(inity)?([^a-z]|$)|100 %|99\.9999' && fail "nothing that fails is no certainty ($kind)"
 done
 expect 2 "a replication of no simulation" "$NINES" run quiet.yaml --method exact --only-replication 3
 

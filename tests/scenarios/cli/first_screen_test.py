@@ -59,7 +59,7 @@ class FirstScreen(unittest.TestCase):
     def test_a_design_that_cannot_work_gets_no_tick_first(self):
         text = self.nines("run camunda-three-zones --method exact --load 2000/s", (0, 4))
         self.assertRegex(text, r"Verdict +✗ cannot work")
-        self.assertIn("2,000 needed", " ".join(text.split()))
+        self.assertIn("(the load is 2,000/s)", " ".join(text.split()))
 
     def test_an_advice_begins_with_the_board_and_its_verdict(self):
         for call in first(2, ("--region frankfurt --load 20,000/day --tasks 10 --retention 30days --uptime 99.95% --budget 2500EUR --helm values.yaml",
@@ -68,7 +68,7 @@ class FirstScreen(unittest.TestCase):
             with self.subTest(call):
                 text = self.nines("advise " + call)
                 self.assertEqual(labels(text)[:2], ["Verdict", "Cost"])
-                self.assertRegex(text, r"Verdict +✓ met: ")
+                self.assertRegex(text, r"Verdict +✓ met for all \d+ requirements")
                 self.assertRegex(text, r"(?ms)^Recommended: .* Cost +Downtime .*^> .*^  Verdict ")
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
 
@@ -87,7 +87,7 @@ class FirstScreen(unittest.TestCase):
             with self.subTest(name):
                 text = self.explained(name)
                 down = minutes(re.search(r"(\S+ \S+) of downtime a year", text)[1])
-                parts = re.search(r"save at most (\S+ \S+) of downtime.*? brokers at once \((.*?)\)(?: and from elections.*?\((.*?)\))?", text)
+                parts = re.search(r"save at most (\S+ \S+) of downtime.*? brokers at once \((.*?)\)(?:, or elections.*?\((.*?)\))?", text)
                 removable, common, elections = (minutes(part or "0 s") for part in parts.groups())
                 self.assertAlmostEqual((removable + common + elections) / down, 1, delta=0.05)
                 best = json.loads(self.nines("run camunda-three-regions-2-2-1 --method exact --format json"))["metrics"]["downtime.minutes_per_year"]
@@ -97,7 +97,7 @@ class FirstScreen(unittest.TestCase):
         text = self.explained("camunda-three-zones --set operations.coverage=8x5 --set expect=uptime.all>=99%")
         self.assertRegex(text, r"(Best change|Biggest gain) keep operators on call around the clock")
         text = self.explained("etcd-five-nodes --set faults.site-loss=off --set faults.region-outage=off")
-        self.assertIn("Best change detect and repair major operator errors in half the time", text)
+        self.assertIn("Best change halve the time to recover from major operator errors", text)
 
 
 if __name__ == "__main__":

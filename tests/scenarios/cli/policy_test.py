@@ -78,7 +78,7 @@ def cost_is_only_reported():
 
 
 def harm_fails():
-    assert "no longer survives the loss of any zone" in compare(5, SMALL + SPREAD, SMALL)
+    assert "no longer survives every zone failure" in compare(5, SMALL + SPREAD, SMALL)
     assert "no longer survives the loss of 2 nodes" in compare(5, ETCD.replace(*FIVE), FIVE[::-1])
     compare(5, SMALL, ("connectors: {replicas: 2}", "connectors: {replicas: 1}"))
     backed_up = ETCD + "operations: {backup: {every: 1h}}\n"

@@ -109,10 +109,10 @@ class ProductRules(unittest.TestCase):
     def test_redpanda_keeps_seven_days_on_two_physical_cores(self):
         call = "advise --full --profile redpanda-24 --load 500/s --payload 1KB --region "
         in_azure = self.text(call + "westeurope")
-        self.assertRegex(in_azure, r"of type Standard_D4\w+\.")
+        self.assertRegex(in_azure, r"its own Standard_D4\w+ machine\.")
         self.assertIn("recommends 2 physical cores", in_azure)
         self.assertGreater(int(re.search(r"([\d,]+) GiB each, for 7 days", in_azure)[1].replace(",", "")), 500e3 * 7 * 86400 / 2**30)
-        self.assertRegex(self.text(call + "us-east-1"), r"of type m\dg\.large\.")
+        self.assertRegex(self.text(call + "us-east-1"), r"its own m\dg\.large machine\.")
 
     def test_advice_names_a_write_that_the_product_rejects(self):
         for profile, limit in first(1, (("etcd-3.6", "1.5 MiB"), ("nats-2.14", "1 MiB"))):

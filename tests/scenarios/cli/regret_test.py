@@ -2,7 +2,7 @@
 
 The reference search shares no code with `nines advise`. It edits the file at random, and keeps an edit if the bill falls
 and `nines run` accepts the result. It keeps the margins that `run` does not check: the sizes of the disks, and the
-memory of each replica and of the storage. It tries no burstable machine types, which the advice lists as not searched.
+memory of each replica and of the storage.
 
 Without arguments, two sets of requirements are tested. Give the numbers of sets to test those, or --all for 24.
 """
@@ -76,9 +76,7 @@ def machine_types(design):
     if own:
         return list(own)
     region = design["topology"]["regions"][0]["name"]
-    priced = {row["name"] for row in rows_of(CATALOG / "prices" / (design["catalogs"]["prices"] + ".csv")) if row["what"] == "machine" and row[region]}
-    burstable = {row["type"] for table in CATALOG.glob("machines/*.csv") for row in rows_of(table) if row.get("family") == "burstable"}
-    return sorted(priced - burstable)
+    return sorted({row["name"] for row in rows_of(CATALOG / "prices" / (design["catalogs"]["prices"] + ".csv")) if row["what"] == "machine" and row[region]})
 
 
 def holders_of_programs(design):

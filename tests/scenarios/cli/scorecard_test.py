@@ -128,7 +128,7 @@ class Choices(Commands):
     def test_an_slo_is_about_requests_and_explain_gives_their_causes(self):
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%"), r"SLO +✗ not met: requests fail \S+ times as often")
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.5%"), "SLO +✓ met")
-        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +most often because of link failures between sites\s+\(about\s+9\d\s%\)")
+        self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +mainly because of link failures between sites\s+\(about\s+9\d\s%\)")
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
@@ -157,7 +157,7 @@ class Choices(Commands):
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
         self.assertRegex(" ".join(said.split()),
-                         r"The design '5 replicas' costs \S+ \w+ more per month than '3 zones'\. It loses its quorum less often \(once in \d+ years instead of")
+                         r"The design '5 replicas' costs \S+ \w+ more per month than '3 zones'\. It loses quorum less often \(every \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]
@@ -165,7 +165,7 @@ class Choices(Commands):
 
     def test_a_sweep_names_an_assumed_rate_that_decides_and_the_regions(self):
         said = plain(self.nines("sweep etcd-three-zones --vary regions=2,3"))
-        self.assertRegex(said, "Uncertain +The ranking is too close to call.*backbone.*assumed")
+        self.assertRegex(said, "Uncertain +The ranking by downtime is uncertain.*backbone.*assumed")
         self.assertIn("The 3 regions are us-east-1, us-east-2 and ca-central-1", said)
 
     def test_the_default_timeout_stays_unless_the_gain_matters(self):

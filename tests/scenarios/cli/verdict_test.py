@@ -95,7 +95,7 @@ class Verdicts(unittest.TestCase):
 
     def test_explain_writes_only_changes_that_were_judged_together(self):
         text = self.text("explain etcd-three-zones")
-        self.assertRegex(text, r"Best change copy the data to another region every day.*saves 1\d min of downtime a year")
+        self.assertRegex(text, r"Best change back up the data to another region every day.*saves 1\d min of downtime a year")
         self.assertEqual(text.count("Setting"), 2)
 
     def test_the_terminal_and_the_paper_recommend_the_same_design(self):
@@ -156,8 +156,8 @@ class Verdicts(unittest.TestCase):
         self.assertIn("Run 3 members", self.text("advise --from n.h5 --uptime 99.9%"))
 
     def test_a_load_means_the_same_in_all_commands(self):
-        self.assertIn("10.4 needed", self.text("run cold.yaml --method exact --load 300,000/day"))
-        self.assertIn("3.47 needed", self.text("run two.yaml --method exact --load 300k/day"))
+        self.assertIn("the load is 10.4/s", self.text("run cold.yaml --method exact --load 300,000/day"))
+        self.assertIn("the load is 3.47/s", self.text("run two.yaml --method exact --load 300k/day"))
 
     def test_a_sweep_keeps_the_warnings_of_its_points(self):
         rows = self.data("sweep etcd-three-zones --method exact", "sweep.axes={cluster.brokers: [3, 5]}")["point_alarms"]["rows"]

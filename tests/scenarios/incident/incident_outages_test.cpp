@@ -93,7 +93,7 @@ TEST(PartialOutage, AHungDiskOfALeaderIsNoRecovery) {
   EXPECT_THAT(
       h.line("Outage"),
       ContainsRegex("^1[5-9] % of the writes fail for .*, and range 2 \\(of 6\\) is unresponsive. This happens because a leader or its disk hangs$"));
-  EXPECT_THAT(h.line("Recovery"), ContainsRegex("^the cluster is back to normal .* after the end of the fault "));
+  EXPECT_THAT(h.line("Recovery"), ContainsRegex("^the cluster is back to normal .* after the end of the fault. "));
   const Film film = film_of(h.scenario, h.played);
   EXPECT_TRUE(std::any_of(film.events.begin(), film.events.end(),
                           [](const Film::Event& event) { return event.text.starts_with("A leader or its disk hangs"); }));

@@ -106,7 +106,7 @@ TEST_F(ComparisonPaper, LeavesATradeOffToTheReaderIfNothingIsExpected) {
 TEST_F(ComparisonPaper, WarnsIfTheFirstBillCoversLess) {
   add("bare", 100, 40);
   add("complete", 300, 40, "costs: {services: {load-balancer: 1}}");
-  EXPECT_THAT(paper().alarms, ElementsAre(HasSubstr("The bill of bare leaves out items that the bill of complete includes: load balancers")));
+  EXPECT_THAT(paper().alarms, ElementsAre(HasSubstr("The bill of bare leaves out items that the bill of complete includes: cloud services")));
 }
 
 TEST_F(ComparisonPaper, NamesTheDesignsThatGetNoColumn) {

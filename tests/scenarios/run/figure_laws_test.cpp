@@ -108,8 +108,8 @@ TEST(FigureLaws, AVerdictSaysThatClientsTakeLongerThanItsTarget) {
     const Scenario scenario = library("camunda-three-zones", {{"expect", requirements}});
     return verdict_said(with_scope({.requirements = 1}, scenario, scenario.expect, single_faults_of(scenario)));
   };
-  EXPECT_THAT(said("[loss.zone.seconds <= 2min]"), HasSubstr("but some clients need 2.6 min"));
-  EXPECT_THAT(said("[rto.zone-outage <= 2min]"), HasSubstr("but some clients need 2.6 min"));
+  EXPECT_THAT(said("[loss.zone.seconds <= 2min]"), HasSubstr("However, some clients need 2.6 min"));
+  EXPECT_THAT(said("[rto.zone-outage <= 2min]"), HasSubstr("However, some clients need 2.6 min"));
   EXPECT_EQ(said("[loss.zone.seconds <= 3min]"), "It meets every requirement.");
 }
 

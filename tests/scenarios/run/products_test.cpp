@@ -207,9 +207,10 @@ TEST(Products, ALeaderBalancerRunsUnlessItIsSwitchedOff) {
 }
 
 TEST(Products, NatsSaysThatAPowerFailureLosesDataAndHowToPreventIt) {
-  EXPECT_THAT(lines_of(with("nats-2.14")),
-              testing::Contains(testing::AllOf(HasSubstr("Power loss: up to 2 min of acknowledged data is lost if most replicas lose power"),
-                                               HasSubstr("sync_interval"))));
+  EXPECT_THAT(
+      lines_of(with("nats-2.14")),
+      testing::Contains(testing::AllOf(HasSubstr("Power loss: up to 2 min of acknowledged data is lost if a majority of the replicas lose power"),
+                                       HasSubstr("sync_interval"))));
   EXPECT_THAT(lines_of(with("nats-2.14", {{"cluster.raft.flushDelay", "0"}})), Not(testing::Contains(HasSubstr("Power loss"))));
   const Settings faults{{"catalogs.faults", "none"},
                         {"faults.region", "{scope: region, effect: stop, rate: 0.1/year, duration: 1h}"},

@@ -147,13 +147,13 @@ bool says(const Swept& swept, const std::string& words) { return swept.answer().
 TEST(SweepChoice, NamesWhatDecidesAtEqualPrices) {
   const std::string axes = "cluster.partitions: [1, 2, 3]";
   const Swept by_downtime(axes, {{500.1, 90}, {500.3, 50}, {900, 10}});
-  EXPECT_TRUE(
-      says(by_downtime, "partitions 2: among the 3 that meet every expectation, none is cheaper, and at this price it has the least downtime"))
+  EXPECT_TRUE(says(by_downtime,
+                   "partitions 2: among the 3 designs that meet every expectation, none is cheaper, and at this price it has the least downtime"))
       << by_downtime.answer();
   const Invented warned{.cost = 500, .minutes = 10, .alarms = {{analysis::Alarm::Kind::warning, "", "Odd."}}};
   EXPECT_TRUE(says(Swept(axes, {warned, {500, 50}}), "it has the fewest alarms"));
   EXPECT_TRUE(says(Swept(axes, {{500, 50}, {500, 50}}), "it ties for the least downtime"));
-  EXPECT_TRUE(says(Swept(axes, {{500, 90}, {600, 50}}), "the cheapest of 2 that meet every expectation"));
+  EXPECT_TRUE(says(Swept(axes, {{500, 90}, {600, 50}}), "the cheapest of the 2 designs that meet every expectation"));
 }
 
 TEST(SweepChoice, TakesTheShortestElectionTimeoutThatWorks) {
@@ -191,8 +191,9 @@ TEST(DesignTable, TheFrontierWeighsTheMetricsOfTheAxes) {
                     {{.cost = 500, .minutes = 50, .rpo_s = 86400}, {.cost = 600, .minutes = 50, .rpo_s = 3600}, {.cost = 700, .minutes = 50, .rpo_s = 7200}});
   EXPECT_EQ(swept.column("Choice"), (Texts{"best", "shortlist", ""}));
   EXPECT_TRUE(swept.overview().is_on_frontier(1) && !swept.overview().is_on_frontier(2));
-  EXPECT_EQ(swept.overview().pick_gives_up(),
-            "less safe than 'backup every 1h'. If data is deleted, up to 24 h of data is lost, whereas the other design loses up to 60 min");
+  EXPECT_EQ(
+      swept.overview().pick_gives_up(),
+      "less safe than 'backup every 1h'. If data is deleted by accident, up to 24 h of data is lost, whereas the other design loses up to 60 min");
   EXPECT_EQ(swept.overview().aims_said("uptime"), "cost, uptime, quorum losses, throughput and RPO");
 }
 

@@ -147,9 +147,9 @@ void put_in_sync_clusters(const Scenario& scenario, world::Options& world) {
   }
 }
 
-Duration time_to_copy_log(const world::Options& world, std::size_t cluster) {
+std::optional<Duration> time_to_copy_log(const world::Options& world, std::size_t cluster) {
   const std::optional<world::InSync>& in_sync = world.clusters[cluster].in_sync;
-  return in_sync ? in_sync->refill : 0s;
+  return in_sync ? std::optional(in_sync->refill) : std::nullopt;
 }
 
 }  // namespace nines::scenarios
