@@ -128,7 +128,7 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
     const std::string length = analysis::time_said(seconds(all[i].length));
     std::vector<std::string> names;
     for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i)
-      names.push_back(all[i].name == "consume" ? "reading messages" : analysis::function_called(all[i].name));
+      names.push_back(all[i].name == "consume" ? "message consumption" : analysis::function_called(all[i].name));
     words += (words.empty() ? "" : ", ") + analysis::listed(names) + " for " + length;
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;

@@ -91,8 +91,9 @@ void size_disks_for_rebuild(const Needs& needs, const Offer& offer, const Catalo
         const double of_disk = layout.disk_bytes_per_s > 0 ? layout.disk_bytes_per_s : included(disk);
         const double of_machine = disk.is_on_network ? machine.disk_bytes_per_s : 0;
         const bool wastes_throughput = of_machine > 0 && of_machine < layout.disk_bytes_per_s;
-        layout.rebuilds_too_slowly.push_back(wastes_throughput ||
-                                             !rebuild.is_in_time(lower_limit(of_disk, of_machine)));
+        layout.rebuilds_too_slowly.push_back(
+            wastes_throughput ||
+            !rebuild.is_in_time(lower_limit(lower_limit(of_disk, of_machine), machine.network_bytes_per_s)));
       }
   }
 }

@@ -78,7 +78,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   if (const std::string dates = dates_for_readers(bill); dates_of_prices(bill)) {
     std::string said = "the price lists date " + dates;
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
-      said += ". " + std::to_string(old) + (old == 1 ? " of them is" : " of them are") + " more than six months old";
+      said += ", and " + std::to_string(old) + (old == 1 ? " of them is" : " of them are") + " more than six months old";
     answer.lines.push_back({.figure = "Prices", .words = std::move(said)});
   }
   if (priced.compression_saves_micros > 0)
