@@ -61,6 +61,7 @@ std::string recommendation(const Advice& advice) {
   else
     words += fmt::format(". Use {} {} machine{}", machines, design.machine, machines == 1 ? "" : "s");
   words += advice.needs.least_disk_gib > 0 ? fmt::format(" with disks of {} GiB.", design.disk_gib) : ".";
+  if (start && design.disk != start->disk) words += " Change the disk type to " + analysis::plain(design.disk) + '.';
   if (design.disk_bytes_per_s > 0) words += fmt::format(" Provision {:g} MiB/s of throughput for each disk.", design.disk_bytes_per_s / 0x1p20);
   if (is_one_machine(design)) words += " That machine also runs the storage and all other services.";
   if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';

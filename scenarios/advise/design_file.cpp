@@ -237,7 +237,7 @@ const char* remark_on(const Expectation& line, const Remarks& remarks) {
        {named::requests_succeeded, "The promise also applies to requests."},
        {named::recommended_size, "The machines have the size that the vendor recommends."},
        {named::cpu_baseline, "No machine is burstable. Assumed."},
-       {named::rebuild, "Until a broker with a new disk has copied its log."},
+       {named::rebuild, "A broker with a new disk must copy its log in this time."},
        {named::rto, "After the permanent loss of any one zone or region."},
        {zone_outage_metric, "Until clients are served again. Assumed."},
        {named::rpo, "The most data that such a failure may lose."},

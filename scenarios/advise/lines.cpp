@@ -127,6 +127,9 @@ std::vector<Expectation> written_lines(const Needs& needs, const Offer& offer) {
   if (!needs.start) return required_lines(needs, offer);
   const Start& start = *needs.start;
   std::vector<Expectation> lines = start.expect;
+  // A limit that the user has typed replaces the scenario's own limit for this cluster.
+  const auto is_replaced = [&](const Expectation& line) { return line.metric == named::rebuild || line.metric == start.name + '.' + named::rebuild; };
+  if (needs.rebuild) std::erase_if(lines, is_replaced);
   for (Expectation& line : required_lines(needs, offer)) {
     const Requirement stated = requirement_of(line, start.name);
     if (stated == Requirement::uptime && !needs.uptime) continue;

@@ -103,7 +103,7 @@ std::string reason_for_choice(const Advice& advice) {
   const Needs& needs = advice.needs;
   std::string words = "This ";
   words += has_totals(advice)   ? "design meets every requirement. Its annual cost, including the cost of downtime, is within 1 % of the lowest"
-           : advice.is_simplest ? "design is simpler to operate than the cheapest one that meets your requirements, and costs at most 3 % more"
+           : advice.is_simplest ? "design is simpler to operate than the cheapest suitable one that we found, and costs at most 3 % more"
                                 : "is the cheapest design we found that meets every requirement";
   std::vector<std::string> limits;
   if (passes_over_layout(advice)) limits.emplace_back("3 or more zones");

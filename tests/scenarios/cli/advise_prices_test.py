@@ -48,6 +48,11 @@ class Prices(unittest.TestCase):
         self.assertRegex(answer, r"The default daily backup accounts for \d\d % of the bill")
         self.assertNotIn("default retention", answer)
 
+    def test_a_typed_rebuild_limit_replaces_that_of_the_scenario(self):
+        self.nines("advise --profile kafka-4 --region us-east-1 --load 2MB/s --retention 1day")
+        self.nines("advise advice.yaml --rebuild 25h --write slower.yaml")
+        self.assertEqual(re.findall(r"rebuild.duration <= (\w+)", (self.folder / "slower.yaml").read_text()), ["25h"])
+
     def test_burstable_machines_miss_a_stated_requirement(self):
         self.nines("advise --profile nats-2.14 --region us-east-1 --load 100/s")
         pool = "--set topology.nodePools.brokers.type=t4g.large"
