@@ -9,6 +9,7 @@
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/text.hpp"
 #include "models/workload/capacity.hpp"
+#include "sim/base/merge_runs.hpp"
 
 namespace nines::analysis {
 
@@ -20,7 +21,8 @@ LongRun::LongRun(workload::Deployment deployment, ClusterPlace place, double dem
     : deployment_(std::make_shared<const workload::Deployment>(std::move(deployment))), place_(place), demand_per_s_(demand_per_s), capacity_(deployment_) {}
 
 double LongRun::capacity() {
-  std::string key(reinterpret_cast<const char*>(state_.up.data()), state_.up.size());
+  std::string& key = key_;
+  key.assign(reinterpret_cast<const char*>(state_.up.data()), state_.up.size());
   key.append(reinterpret_cast<const char*>(state_.leader.data()), state_.leader.size() * sizeof(state_.leader[0]));
   const auto add_to_key = [&](const auto&... values) { (key.append(reinterpret_cast<const char*>(&values), sizeof(values)), ...); };
   for (const world::Slowdown* one : slowdowns_) {
@@ -29,7 +31,7 @@ double LongRun::capacity() {
   }
   if (const auto found = capacities_.find(key); found != capacities_.end()) return found->second;
   const double per_s = slowdowns_.empty() ? capacity_.per_s(state_) : slowed_capacity();
-  if ((capacities_.size() + 1) * key.size() <= most_kept_bytes) capacities_.emplace(std::move(key), per_s);
+  if ((capacities_.size() + 1) * key.size() <= most_kept_bytes) capacities_.emplace(key, per_s);
   return per_s;
 }
 
@@ -71,11 +73,13 @@ void LongRun::collect(const world::Record& record) {
     events_.push_back({record.slowdowns[s].fault.at, Event::What::slows, s, -1});
     events_.push_back({record.slowdowns[s].end, Event::What::recovers, s, -1});
   }
-  std::stable_sort(events_.begin(), events_.end(), [](const Event& a, const Event& b) { return a.at < b.at; });
+  std::vector<Event> merged_events;
+  merge_runs(events_, merged_events, [](const Event& a, const Event& b) { return a.at < b.at; });
   outages_.clear();
   for (const world::Outage& outage : record.outages)
     if (mine(outage.partition)) outages_.push_back({outage.start, outage.end});
-  std::sort(outages_.begin(), outages_.end(), [](const Span& a, const Span& b) { return a.start < b.start; });
+  std::vector<Span> merged_outages;
+  merge_runs(outages_, merged_outages, [](const Span& a, const Span& b) { return a.start < b.start; });
   std::size_t kept = 0;
   for (const Span& span : outages_) {
     if (kept > 0 && span.start <= outages_[kept - 1].end)

@@ -16,7 +16,7 @@ constexpr double limit = 0x1p126;  // Sums of such have room for their sign.
 void ExactSum::add(std::array<std::uint64_t, 2> part, std::size_t at) {
   // The higher part has at most 53 bits, so there is room for the carry.
   std::uint64_t carry = part[1] + (__builtin_add_overflow(words_[at], part[0], &words_[at]) ? 1 : 0);
-  for (std::size_t w = at + 1; w < words_.size(); ++w) carry = __builtin_add_overflow(words_[w], carry, &words_[w]) ? 1 : 0;
+  for (std::size_t w = at + 1; w < words_.size() && carry > 0; ++w) carry = __builtin_add_overflow(words_[w], carry, &words_[w]) ? 1 : 0;
 }
 
 void ExactSum::subtract(std::array<std::uint64_t, 2> part, std::size_t at) {

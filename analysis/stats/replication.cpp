@@ -12,36 +12,17 @@
 #include "models/world/site.hpp"
 #include "models/world/starts.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/merge_runs.hpp"
 
 namespace nines::analysis {
 namespace {
 
-// The outages of each partition are already in order, so it is enough to merge these runs. `merged` and `ends` are scratch.
-template <class Down>
-void merge_sorted_runs(std::vector<Down>& downs, std::vector<Down>& merged, std::vector<std::size_t>& ends) {
-  const auto is_before = [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); };
-  ends.clear();
-  for (std::size_t i = 1; i <= downs.size(); ++i)
-    if (i == downs.size() || is_before(downs[i], downs[i - 1])) ends.push_back(i);
-  if (ends.size() > 1) merged.resize(downs.size());
-  while (ends.size() > 1) {
-    const Down* from = downs.data();
-    std::size_t begin = 0;
-    for (std::size_t run = 0; run < ends.size(); run += 2) {
-      const std::size_t middle = ends[run], end = ends[std::min(run + 1, ends.size() - 1)];
-      std::merge(from + begin, from + middle, from + middle, from + end, merged.data() + begin, is_before);
-      begin = ends[run / 2] = end;
-    }
-    ends.resize((ends.size() + 1) / 2);
-    downs.swap(merged);
-  }
-}
-
 // Sorts by start, then by partition. `downs` come by partition. Thousands of partitions share few starts, so it counts those.
 template <class Down>
-void sort_by_start(std::vector<Down>& downs, std::vector<Down>& merged, std::vector<std::size_t>& ends) {
+void sort_by_start(std::vector<Down>& downs, std::vector<Down>& merged) {
   constexpr std::size_t many = 50'000;
-  if (downs.size() < many) return merge_sorted_runs(downs, merged, ends);
+  const auto is_before = [](const Down& x, const Down& y) { return std::tie(x.start, x.partition) < std::tie(y.start, y.partition); };
+  if (downs.size() < many) return merge_runs(downs, merged, is_before);
   std::unordered_map<std::int64_t, std::size_t> places;
   std::vector<std::int64_t> starts;
   for (const Down& down : downs)
@@ -232,7 +213,7 @@ Reducer::Down Reducer::of_clients(const world::ClientOutage& outage, std::span<c
 // Intervals that touch are joined: [a, b) and [b, c) are one episode.
 void Reducer::join(std::vector<Down>& downs, std::vector<Episode>& episodes) {
   episodes.clear();
-  sort_by_start(downs, merged_, run_ends_);
+  sort_by_start(downs, merged_);
   Instant end = long_ago;
   Duration slowest{0};
   for (const Down& down : downs) {

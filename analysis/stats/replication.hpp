@@ -143,7 +143,6 @@ class Reducer {
   std::vector<Episode> all_lost_;           // Scratch.
   std::vector<std::vector<Topic>> topics_;  // By cluster.
   std::vector<Down> merged_;                // Scratch.
-  std::vector<std::size_t> run_ends_;       // Scratch.
 };
 
 }  // namespace nines::analysis

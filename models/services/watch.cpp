@@ -10,6 +10,7 @@
 #include "models/services/readiness.hpp"
 #include "models/services/writer.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/merge_runs.hpp"
 
 namespace nines::services {
 namespace {
@@ -390,7 +391,8 @@ std::vector<CapabilityOutage> Watch::outages(std::span<const Change> world, std:
     if (down.end < horizon) edges.push_back({down.end, Edge::What::lockout, down.cluster, -1, down.mode});
   }
   // What goes away is first, so that what follows at the same instant finds its cause.
-  std::stable_sort(edges.begin(), edges.end(), [](const Edge& a, const Edge& b) { return std::tie(a.at, b.sign) < std::tie(b.at, a.sign); });
+  std::vector<Edge> merged;
+  merge_runs(edges, merged, [](const Edge& a, const Edge& b) { return std::tie(a.at, b.sign) < std::tie(b.at, a.sign); });
 
   Run run(*this);
   std::vector<CapabilityOutage> all;

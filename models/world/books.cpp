@@ -40,8 +40,10 @@ void add_client_outages(const Books& group, std::span<const Lockout> closed, con
   const auto add = [&](Instant start, Instant end, clients::Disruption::Kind kind) {
     own.push_back({ZoneId{zone}, partition, start, start + clients::outage_of_probe(rules, kind, end - start)});
   };
+  auto silence = silences.begin();
   for (const Outage& outage : group.outages()) {
-    const bool fell_silent = outage.phase == Phase::election && std::ranges::binary_search(silences, outage.start);
+    if (silence != silences.end() && *silence < outage.start) silence = std::lower_bound(silence, silences.end(), outage.start);
+    const bool fell_silent = outage.phase == Phase::election && silence != silences.end() && *silence == outage.start;
     add(outage.start, outage.end, fell_silent ? clients::Disruption::Kind::leader_silent : disruption_in(outage.phase));
   }
   for (const AccessLoss& loss : group.access_losses())

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/base/merge_runs.hpp"
+
 namespace nines::world {
 namespace {
 
@@ -72,23 +74,6 @@ class Present {
   std::array<Sum, static_cast<std::size_t>(Kind::solved) + 1> sums_{};
 };
 
-bool is_earlier(const Edge& a, const Edge& b) { return a.at < b.at; }
-
-// A stable sort for edges that come in a few runs, each of which is in order.
-void merge_runs(std::vector<Edge>& edges, std::vector<Edge>& scratch) {
-  while (!std::is_sorted(edges.begin(), edges.end(), is_earlier)) {
-    scratch.resize(edges.size());
-    auto out = scratch.begin();
-    for (auto first = edges.begin(); first != edges.end();) {
-      const auto second = std::is_sorted_until(first, edges.end(), is_earlier);
-      const auto end = std::is_sorted_until(second, edges.end(), is_earlier);
-      out = std::merge(first, second, second, end, out, is_earlier);
-      first = end;
-    }
-    edges.swap(scratch);
-  }
-}
-
 // The edges of obstacles in the order of time. Ends come first.
 class Edges {
  public:
@@ -103,8 +88,9 @@ class Edges {
       ends_.push_back({end, -1, o});
     }
     std::vector<Edge> scratch;
-    merge_runs(starts_, scratch);
-    merge_runs(ends_, scratch);
+    const auto is_earlier = [](const Edge& a, const Edge& b) { return a.at < b.at; };
+    merge_runs(starts_, scratch, is_earlier);
+    merge_runs(ends_, scratch, is_earlier);
   }
 
   bool is_done() const { return ended_ == ends_.size(); }

@@ -310,10 +310,18 @@ class Ways {
   }
 
   // Clients that talk to leaders learn of the new one only when they leave the old one.
-  void add_stale_leader(const Outage& outage, std::span<const Leadership> leaders) {
-    const auto next = std::ranges::upper_bound(leaders, outage.start, {}, &Leadership::from);
-    if (next == leaders.begin()) return;
-    const std::vector<std::size_t>& own = silences_of_[(next - 1)->leader.index()];
+  void add_stale_leaders(std::span<const Outage> outages, std::span<const Leadership> leaders) {
+    auto next = leaders.begin();
+    for (const Outage& outage : outages) {
+      while (next != leaders.end() && next->from <= outage.start) ++next;
+      if (next == leaders.begin()) continue;
+      add_stale_leader(outage, (next - 1)->leader, next != leaders.end() && next->from <= outage.end);
+    }
+  }
+
+  // `leader` led before the outage. It `is_replaced` if another broker leads when the outage ends.
+  void add_stale_leader(const Outage& outage, BrokerId leader, bool is_replaced) {
+    const std::vector<std::size_t>& own = silences_of_[leader.index()];
     const auto is_later = [&](std::size_t s) { return silences_[s].start > outage.start; };
     const auto last = std::ranges::partition_point(own, is_later);
     if (last == own.end() || silences_[*last].end <= outage.start) return add_stranded_leader(outage);
@@ -323,7 +331,7 @@ class Ways {
     const bool keeps_requests = clients::grace(rules_, disruption.kind) > 0ns;
     if (silent.has_stopped && keeps_requests)
       disruption.length = clients::forever;
-    else if (next == leaders.end() || next->from > outage.end)
+    else if (!is_replaced)
       return;
     add({Kind::unreached, silent.start, 1.0 / partitions_, silent.mode, disruption},
         outage.end - silent.start);
@@ -354,9 +362,8 @@ class Ways {
       of_partition_.push_back({Kind::leaderless, outage.start, 1, outage.mode, disruption});
     }
     add_adjoining(of_partition_);
-    const std::span<const Leadership> leaders = of_partition(record_.leaderships, partition);
     if (rules_.way == clients::Way::leader)
-      for (const Outage& outage : outages) add_stale_leader(outage, leaders);
+      add_stale_leaders(outages, of_partition(record_.leaderships, partition));
     // If the commands of a short loss succeed, the solver's losses explain no failures.
     if (clients::grace(rules_, Disruption::Kind::no_quorum) > 0ns) return;
     const auto add_solved = [&](const auto& one) {

@@ -2,6 +2,7 @@
 #include "models/world/in_sync/partition.hpp"
 
 #include <algorithm>
+#include <bit>
 
 #include "models/failure/standstill.hpp"
 
@@ -12,19 +13,20 @@ using Context = Partition::Context;
 using raft::Member;
 using raft::nobody;
 
-template <class Test>
-MemberSet members_where(const Context& c, const Test& holds_for_broker) {
-  MemberSet members;
-  for (const Member member : c.assignment.preference)
-    if (holds_for_broker(c.assignment.brokers[member])) members.insert(member);
-  return members;
+// Calls `act` for each member of the set, in ascending order.
+template <class Act>
+void for_each(Members members, const Act& act) {
+  for (unsigned rest = members; rest != 0; rest &= rest - 1) act(static_cast<Member>(std::countr_zero(rest)));
 }
 
 // Those that `member` reaches, itself included.
 MemberSet reached_by(const Context& c, Member member) {
   if (!c.environment.are_connected) return all_of(c.assignment.brokers.size());
   const BrokerId own = c.layout.brokers[c.assignment.brokers[member]];
-  return members_where(c, [&](std::uint32_t broker) { return c.environment.are_connected(own, c.layout.brokers[broker]); });
+  MemberSet reached;
+  for (const Member other : c.assignment.preference)
+    if (c.environment.are_connected(own, c.layout.brokers[c.assignment.brokers[other]])) reached.insert(other);
+  return reached;
 }
 
 // The most preferred of `members` that is not fenced, or nobody.
@@ -40,6 +42,7 @@ int least_in_sync(const Context& c) { return std::min(c.assignment.topic.min_rep
 int needed_for_writes(const Context& c) { return c.layout.rules.acks == Acks::all ? least_in_sync(c) : 1; }
 
 bool are_enough(const Context& c, MemberSet members) {
+  if (!c.environment.are_connected) return members != 0 && count(members) >= needed_for_writes(c);
   const auto could_lead = [&](Member member) { return has(members, member) && count(members & reached_by(c, member)) >= needed_for_writes(c); };
   return std::ranges::any_of(c.assignment.preference, could_lead);
 }
@@ -75,17 +78,18 @@ void Partition::count_writes(const Context& c) {
   counted_ = c.now;
   const Duration written = ledger_.writable() ? passed : 0ns;
   acknowledged_ += written;
-  for (const Member member : c.assignment.preference) {
+  for_each(following_, [&](Member member) {
+    logs_[member].end = acknowledged_;
+    if (written > 0ns) logs_[member].flushed_at = c.now + c.layout.rules.writeback;
+  });
+  for_each(all_of(logs_.size()) - following_, [&](Member member) {
     Log& log = logs_[member];
-    if (has(following_, member)) {
-      log.end = acknowledged_;
-      if (written > 0ns) log.flushed_at = c.now + c.layout.rules.writeback;
-    } else if (has(lagging_, member)) {
+    if (has(lagging_, member)) {
       log.missing = std::min(log.missing + written, c.assignment.topic.retention);
     } else if (log.due != never && !has(in_sync_, member) && copy_share_of(c) > 0) {
       log.missing -= from_seconds(std::min(seconds(log.missing), seconds(passed) / copy_share_of(c)));
     }
-  }
+  });
 }
 
 void Partition::lose_page_cache(const Context& c, Member member) {
@@ -188,24 +192,30 @@ void Partition::take_over(const Context& c) {
 }
 
 // The leader and the followers that get its log. Empty unless the leader works.
-MemberSet Partition::fetching(const Context& c) const {
+MemberSet Partition::fetching(const Context& c, const Replicas& replicas) const {
   if (leader_ == nobody) return {};
-  MemberSet working = members_where(c, [&](std::uint32_t broker) { return c.sessions.works(broker); });
+  // A new process can fetch before it has registered, if a controller tells it the leaders.
+  MemberSet working = (c.sessions.has_controller() ? replicas.running : replicas.running & replicas.registered) - replicas.stalled;
   // A new process leads nothing before it has registered. With an empty disk, its fetches do not move the high watermark either.
-  for (const Member member : c.assignment.preference)
-    if (!c.sessions.is_registered(c.assignment.brokers[member]) && (member == leader_ || logs_[member].end == 0ns)) working.erase(member);
+  for_each(working - replicas.registered, [&](Member member) {
+    if (member == leader_ || logs_[member].end == 0ns) working.erase(member);
+  });
   return has(working, leader_) ? working & reached_by(c, leader_) : MemberSet{};
 }
 
-void Partition::set_timer(const Context& c, Member follower, MemberSet fetch) {
+void Partition::set_timers(const Context& c, const Replicas& replicas, MemberSet fetch) {
   const InSyncRules& rules = c.layout.rules;
-  Log& log = logs_[follower];
-  const bool falls_behind = has(in_sync_, follower) && fetch != 0 && !has(fetch, follower);
-  const bool catches_up = !has(in_sync_, follower) && has(fetch, follower) && !c.sessions.is_fenced(c.assignment.brokers[follower]);
-  if (!falls_behind && !catches_up) log.due = never;
-  if (log.due != never) return;
-  if (falls_behind) log.due = c.now + rules.lag + from_seconds(seconds(rules.lag_check()) * c.sessions.phase(c.assignment.brokers[leader_], c.now));
-  if (catches_up) log.due = after(c.now + rules.rejoin, copy_time(c, log.missing));
+  const MemberSet followers = leader_ == nobody ? all_of(logs_.size()) : all_of(logs_.size()) - only(leader_);
+  const MemberSet falling_behind = fetch != 0 ? followers & (in_sync_ - fetch) : MemberSet{};
+  const MemberSet catching_up = followers & replicas.unfenced & (fetch - in_sync_);
+  for_each(followers - falling_behind - catching_up, [&](Member member) { logs_[member].due = never; });
+  for_each(falling_behind, [&](Member member) {
+    if (logs_[member].due != never) return;
+    logs_[member].due = c.now + rules.lag + from_seconds(seconds(rules.lag_check()) * c.sessions.phase(c.assignment.brokers[leader_], c.now));
+  });
+  for_each(catching_up, [&](Member member) {
+    if (logs_[member].due == never) logs_[member].due = after(c.now + rules.rejoin, copy_time(c, logs_[member].missing));
+  });
 }
 
 Instant Partition::next_balancing(const Context& c) const {
@@ -227,13 +237,13 @@ bool Partition::is_stuck(const Context& c, MemberSet running, MemberSet fetch) c
   return c.sessions.condition(broker).is_hidden || count(running & reached_by(c, leader_)) < needed_for_writes(c);
 }
 
-Ledger::Quorum Partition::quorum(const Context& c, MemberSet fetch) const {
+Ledger::Quorum Partition::quorum(const Context& c, const Replicas& replicas, MemberSet fetch) const {
   using enum Ledger::Quorum;
-  MemberSet running = members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).runs; });
-  for (const Member member : c.assignment.preference)
-    if (fetch != 0 && !has(in_sync_, member) && copy_time(c, logs_[member].missing) > failure::longest_pause) running.erase(member);
-  const MemberSet still =
-      members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).is_paused || c.sessions.condition(broker).disk_hangs; });
+  MemberSet running = replicas.running;
+  for_each(running - in_sync_, [&](Member member) {
+    if (fetch != 0 && copy_time(c, logs_[member].missing) > failure::longest_pause) running.erase(member);
+  });
+  const MemberSet still = replicas.stalled;
   if (!are_enough(c, running)) return lost;
   if (!are_enough(c, running - still)) return standstill;
   if (c.now >= commits_from_ && is_stuck(c, running, fetch)) return in_sync_ - running == 0 && (in_sync_ & still) != 0 ? standstill : lost;
@@ -251,28 +261,28 @@ void Partition::review_clients(const Context& c) {
 void Partition::review(const Context& c) {
   count_writes(c);
   const bool waits_for_all = c.layout.rules.acks == Acks::all;
-  const MemberSet fetch = fetching(c);
+  const Replicas replicas = c.sessions.replicas_on(c.assignment.brokers);
+  const MemberSet fetch = fetching(c, replicas);
   if (fetch != 0 && !has_taken_over_) take_over(c);
   const MemberSet had_followed = following_;
   following_ = fetch & in_sync_;
-  lagging_ = members_where(c, [&](std::uint32_t broker) { return c.sessions.condition(broker).runs; }) - fetch;
-  for (const Member member : c.assignment.preference) {
-    Log& log = logs_[member];
-    if (has(following_, member)) {
-      log.end = acknowledged_;
-      log.missing = 0ns;
-    } else if (has(had_followed, member) && member != last_leader_ && !waits_for_all && ledger_.writable()) {
-      log.end -= std::min(log.end, c.assignment.round_trip);  // The leader has acknowledged what this follower was about to fetch.
-    }
-    if (member != leader_) set_timer(c, member, fetch);
-  }
+  lagging_ = replicas.running - fetch;
+  for_each(following_, [&](Member member) {
+    logs_[member].end = acknowledged_;
+    logs_[member].missing = 0ns;
+  });
+  // With acks=1, the leader has acknowledged what these followers were about to fetch.
+  if (!waits_for_all && ledger_.writable())
+    for_each(had_followed - following_ - only(last_leader_),
+             [&](Member member) { logs_[member].end -= std::min(logs_[member].end, c.assignment.round_trip); });
+  set_timers(c, replicas, fetch);
 
   const bool serves = fetch != 0 && c.now >= serves_from_ && !c.sessions.condition(c.assignment.brokers[leader_]).is_hidden;
   const bool commits = c.now >= commits_from_ && in_sync_ - fetch == 0 && count(in_sync_) >= least_in_sync(c);
   const bool is_writable = serves && (commits || !waits_for_all);
   review_clients(c);
   is_readable_ = serves && commits && known_.member() == leader_ && !known_.is_rejoining();
-  ledger_.note_quorum(c.now, cause_, is_writable ? Ledger::Quorum::complete : quorum(c, fetch));
+  ledger_.note_quorum(c.now, cause_, is_writable ? Ledger::Quorum::complete : quorum(c, replicas, fetch));
   ledger_.note_writer(c.now, cause_, is_writable ? leader_ : nobody, epoch_);
   if (keep_ == Keep::in_sync_sets) ledger_.note_voters(c.now, in_sync_);
 

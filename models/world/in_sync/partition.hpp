@@ -87,11 +87,11 @@ class Partition {
   void return_leadership(const Context& c);
   void review_clients(const Context& c);
   void take_over(const Context& c);
-  MemberSet fetching(const Context& c) const;
-  void set_timer(const Context& c, raft::Member follower, MemberSet fetch);
+  MemberSet fetching(const Context& c, const Replicas& replicas) const;
+  void set_timers(const Context& c, const Replicas& replicas, MemberSet fetch);
   Instant next_balancing(const Context& c) const;
   bool is_stuck(const Context& c, MemberSet running, MemberSet fetch) const;
-  Ledger::Quorum quorum(const Context& c, MemberSet fetch) const;
+  Ledger::Quorum quorum(const Context& c, const Replicas& replicas, MemberSet fetch) const;
 
   raft::Member leader_;       // nobody, or in sync and unfenced. It may be dead, and the controller not know it yet.
   raft::Member last_leader_;  // Never nobody.

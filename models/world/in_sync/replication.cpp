@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <utility>
 
 namespace nines::world::in_sync {
 namespace {
@@ -11,10 +12,18 @@ void sort_uniquely(std::vector<std::uint32_t>& numbers) {
   numbers.erase(std::unique(numbers.begin(), numbers.end()), numbers.end());
 }
 
+// The assignments that have a replica on one of the brokers, in ascending order.
+std::vector<std::uint32_t> assignments_of(const Layout& layout, std::span<const std::uint32_t> brokers) {
+  std::vector<std::uint32_t> all;
+  for (const std::uint32_t broker : brokers) all.insert(all.end(), layout.of_broker[broker].begin(), layout.of_broker[broker].end());
+  sort_uniquely(all);
+  return all;
+}
+
 }  // namespace
 
 Replication::Replication(std::shared_ptr<const Layout> layout, const Streams& streams, Partition::Keep keep)
-    : layout_(std::move(layout)), sessions_(*layout_, streams), due_(layout_->brokers.size() + layout_->assignments.size(), never) {
+    : layout_(std::move(layout)), sessions_(*layout_, streams), timers_(layout_->brokers.size() + layout_->assignments.size()) {
   partitions_.reserve(layout_->assignments.size());
   for (const Assignment& assignment : layout_->assignments) partitions_.emplace_back(*layout_, assignment, keep);
 }
@@ -50,11 +59,10 @@ void Replication::start(std::optional<BrokerId> controller, const Environment& e
 
 void Replication::run_until(Instant t, const Environment& environment) {
   const auto brokers = static_cast<std::uint32_t>(layout_->brokers.size());
-  while (!timers_.empty() && timers_.begin()->first < t) {
-    const auto [at, id] = *timers_.begin();
+  while (timers_.first().due < t) {
+    const auto [at, id] = timers_.first();
     const Step step{at, environment};
-    move_timer(id, never);
-    if (id < brokers) {
+    if (id < brokers) {  // Both reviews set this timer anew.
       apply(step, id, sessions_.decide(id));
       review_touched(step);
     } else {
@@ -155,22 +163,25 @@ void Replication::touch_all() {
 
 void Replication::review_touched(const Step& step) {
   sort_uniquely(touched_);
-  std::vector<std::uint32_t> assignments;
   for (const std::uint32_t broker : touched_) {
     sessions_.review(step.now, broker, step.environment);
-    move_timer(broker, sessions_.due(broker));
-    assignments.insert(assignments.end(), layout_->of_broker[broker].begin(), layout_->of_broker[broker].end());
+    timers_.set(broker, sessions_.due(broker));
   }
-  if (touched_.size() > 1) sort_uniquely(assignments);
+  if (touched_.size() == layout_->brokers.size()) {
+    for (std::uint32_t assignment = 0; assignment < partitions_.size(); ++assignment) review_partition(step, assignment);
+  } else if (touched_.size() == 1) {
+    for (const std::uint32_t assignment : layout_->of_broker[touched_.front()]) review_partition(step, assignment);
+  } else {
+    for (const std::uint32_t assignment : assignments_of(*layout_, touched_)) review_partition(step, assignment);
+  }
   touched_.clear();
-  for (const std::uint32_t assignment : assignments) review_partition(step, assignment);
 }
 
 void Replication::review_partition(const Step& step, std::uint32_t assignment) {
   Partition& partition = partitions_[assignment];
   const bool was_readable = partition.is_readable();
   partition.review(context(step, assignment));
-  move_timer(static_cast<std::uint32_t>(layout_->brokers.size()) + assignment, partition.due());
+  timers_.set(static_cast<std::uint32_t>(layout_->brokers.size()) + assignment, partition.due());
   ++events_;
   if (partition.is_readable() == was_readable) return;
   if (partition.is_readable()) {
@@ -178,13 +189,6 @@ void Replication::review_partition(const Step& step, std::uint32_t assignment) {
   } else if (unreadable_++ == 0) {
     read_outages_.push_back({.start = step.now, .end = never, .mode = partition.cause()});
   }
-}
-
-void Replication::move_timer(std::uint32_t id, Instant to) {
-  if (due_[id] == to) return;
-  timers_.erase({due_[id], id});
-  due_[id] = to;
-  if (to != never) timers_.emplace(to, id);
 }
 
 void Replication::close_books(Instant horizon) {

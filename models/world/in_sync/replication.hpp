@@ -4,12 +4,11 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <set>
 #include <span>
-#include <utility>
 #include <vector>
 
 #include "models/world/in_sync/partition.hpp"
+#include "sim/kernel/timers.hpp"
 
 namespace nines::world::in_sync {
 
@@ -62,7 +61,6 @@ class Replication {
   // Reviews the brokers that were touched, and then their partitions.
   void review_touched(const Step& step);
   void review_partition(const Step& step, std::uint32_t assignment);
-  void move_timer(std::uint32_t id, Instant to);
 
   std::shared_ptr<const Layout> layout_;
   Sessions sessions_;
@@ -70,8 +68,7 @@ class Replication {
   bool had_controller_quorum_ = true;
   // A timer's id is the index of a broker, or the number of brokers plus the index of an assignment. So within one instant,
   // the controller decides first.
-  std::set<std::pair<Instant, std::uint32_t>> timers_;
-  std::vector<Instant> due_;            // By id: its entry in `timers_`, or never.
+  sim::Timers timers_;
   std::vector<std::uint32_t> touched_;  // Empty between calls.
   std::size_t unreadable_ = 0;          // The number of such entries of `partitions_`.
   std::vector<Lockout> read_outages_;

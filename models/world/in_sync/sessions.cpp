@@ -1,6 +1,7 @@
 #include "models/world/in_sync/sessions.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace nines::world::in_sync {
@@ -17,9 +18,11 @@ double Sessions::phase(std::uint32_t broker, Instant at) const {
   return streams_.of(layout_->keys[broker], Purpose::phase).uniform({.index = static_cast<std::uint64_t>(count_ns(at))});
 }
 
-bool Sessions::works(std::uint32_t broker) const {
-  const Session& session = brokers_[broker];
-  return (session.is_registered || controller_) && session.condition.runs && !session.condition.is_paused && !session.condition.disk_hangs;
+Replicas Sessions::replicas_on(std::span<const std::uint32_t> brokers) const {
+  // Shifting the word moves the only member of all four sets at once. No set overflows into its neighbour.
+  std::uint64_t sets = 0;
+  for (std::size_t member = 0; member < brokers.size(); ++member) sets |= std::bit_cast<std::uint64_t>(brokers_[brokers[member]].alone) << member;
+  return std::bit_cast<Replicas>(sets);
 }
 
 void Sessions::set_condition(std::uint32_t broker, const Condition& condition) {
@@ -66,6 +69,11 @@ void Sessions::review(Instant now, std::uint32_t broker, const Environment& envi
   const bool is_cut_off = controller_ && environment.are_connected && !environment.are_connected(layout_->brokers[broker], *controller_);
   const bool reaches = session.condition.runs && !session.condition.is_paused && !is_cut_off;
   session.sends_heartbeats = reaches && session.is_registered;
+  const auto first_if = [](bool holds) { return holds ? only(0) : MemberSet{}; };
+  session.alone = {.running = first_if(session.condition.runs),
+                   .stalled = first_if(session.condition.is_paused || session.condition.disk_hangs),
+                   .registered = first_if(session.is_registered),
+                   .unfenced = first_if(!session.is_fenced)};
   if (session.is_fenced) {
     if (!controller_ || !reaches || session.is_stopping)
       session.due = never;

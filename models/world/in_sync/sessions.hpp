@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <vector>
 
+#include "models/world/around.hpp"
 #include "models/world/in_sync/layout.hpp"
 #include "sim/base/random.hpp"
 
@@ -29,6 +31,14 @@ struct Environment {
   std::function<Condition(BrokerId)> condition_of;
   std::function<bool(BrokerId, BrokerId)> are_connected;  // In both directions. Empty while no link is cut.
   bool has_controller_quorum = true;                      // A majority of the controllers run and reach each other.
+};
+
+// The state of the brokers that hold the replicas of one partition.
+struct Replicas {
+  MemberSet running;
+  MemberSet stalled;  // Their process is paused, or their disk hangs.
+  MemberSet registered;
+  MemberSet unfenced;
 };
 
 // The first instant from `t` on that is a whole number of steps after `origin`.
@@ -63,8 +73,8 @@ class Sessions {
   bool is_fenced(std::uint32_t broker) const { return brokers_[broker].is_fenced; }
   bool has_stopped_in_order(std::uint32_t broker) const { return brokers_[broker].is_stopping; }
   bool is_registered(std::uint32_t broker) const { return brokers_[broker].is_registered; }
-  // Whether it can fetch. A new process can before it has registered, if a controller tells it the leaders.
-  bool works(std::uint32_t broker) const;
+  // `brokers` has the broker of each member. The result is the state at each broker's latest review().
+  Replicas replicas_on(std::span<const std::uint32_t> brokers) const;
   // Whether the controller gets its requests, such as that for a change of an in-sync set.
   bool is_heard(std::uint32_t broker) const { return controller_.has_value() && brokers_[broker].sends_heartbeats; }
   bool has_controller() const { return controller_.has_value(); }
@@ -83,6 +93,7 @@ class Sessions {
     Instant expires = never;       // The end of its session. never while heartbeats arrive, or while it is fenced.
     Instant registers_from{};      // An orderly stop does not end the session, so a new process must wait until then.
     Instant due = never;
+    Replicas alone{};  // The state of a partition whose only replica is on this broker.
   };
 
   const Layout* layout_;
