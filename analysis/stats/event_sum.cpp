@@ -19,14 +19,20 @@ constexpr double negligible = 0.05;
 
 void EventSum::add(double weight, double cautious, bool long_one) {
   SIM_CHECK(weight >= 0 && cautious >= weight, "a cautious weight is at least the weight");
+  replication_sum_ += weight;
+  batch_sum_ += weight;
+  if (!long_one && cautious == weight) return plain_.add(weight);
   seen_.add(weight);
   cautious_.add(cautious);
   if (long_one)
     long_cautious_.add(cautious);
   else
     short_.add(weight);
-  replication_sum_ += weight;
-  batch_sum_ += weight;
+}
+
+Weights EventSum::with_plain(Weights others) const {
+  others.merge(plain_);
+  return others;
 }
 
 void EventSum::close_batch() {
@@ -42,6 +48,7 @@ void EventSum::close_replication() {
 }
 
 void EventSum::merge(const EventSum& later) {
+  plain_.merge(later.plain_);
   seen_.merge(later.seen_);
   cautious_.merge(later.cautious_);
   long_cautious_.merge(later.long_cautious_);
@@ -55,7 +62,7 @@ void EventSum::merge(const EventSum& later) {
 
 // Batches in runs, of those with nothing in them and of others by turns.
 void EventSum::write(ByteWriter& out) const {
-  for (const Weights* weights : {&seen_, &cautious_, &long_cautious_, &short_}) weights->write(out);
+  for (const Weights& weights : {with_plain(seen_), with_plain(cautious_), long_cautious_, with_plain(short_)}) weights.write(out);
   replications_.write(out);
   out.number(batches_.size());
   for (auto batch = batches_.begin(); batch != batches_.end();) {
@@ -68,6 +75,7 @@ void EventSum::write(ByteWriter& out) const {
 }
 
 void EventSum::read(ByteReader& in) {
+  plain_ = {};
   for (Weights* weights : {&seen_, &cautious_, &long_cautious_, &short_}) weights->read(in);
   replications_.read(in);
   const std::uint64_t number = in.number();
@@ -113,7 +121,7 @@ double EventSum::variance(const WeightedSum& sum) const {
 }
 
 Estimate EventSum::durations(double exposure, double longest, const std::string& events, const std::string& longest_words) const {
-  const WeightedSum seen = seen_.total(), cautious = cautious_.total(), long_cautious = long_cautious_.total();
+  const WeightedSum seen = this->seen(), cautious = with_plain(cautious_).total(), long_cautious = long_cautious_.total();
   if (seen.events == 0) {
     const double high = fay_feuer(0, 0, longest, confidence, Sides::upper_only).high / exposure;
     return {std::nullopt, std::nullopt, high, "no " + events + " seen: rule of three x " + longest_words};
@@ -133,7 +141,7 @@ Estimate EventSum::durations(double exposure, double longest, const std::string&
 }
 
 Estimate EventSum::short_and_long(double exposure, double longest, const std::string& events, const std::string& longest_words) const {
-  const WeightedSum seen = seen_.total(), cautious = cautious_.total(), brief = short_.total();
+  const WeightedSum seen = this->seen(), cautious = with_plain(cautious_).total(), brief = with_plain(short_).total();
   Estimate estimate = durations(exposure, longest, events, longest_words);
   if (estimate.low || brief.events == 0) return estimate;
   const double bunched = variance(seen) / seen.squares;
@@ -146,7 +154,7 @@ Estimate EventSum::short_and_long(double exposure, double longest, const std::st
 }
 
 Estimate EventSum::counts(double exposure, double most, const std::string& events) const {
-  const WeightedSum seen = seen_.total();
+  const WeightedSum seen = this->seen();
   if (seen.events == 0) {
     return {std::nullopt, std::nullopt, fay_feuer(0, 0, most, confidence, Sides::upper_only).high / exposure, "no " + events + " seen: rule of three"};
   }

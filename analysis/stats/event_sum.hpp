@@ -46,7 +46,7 @@ class EventSum {
   void write(ByteWriter& out) const;
   void read(ByteReader& in);
 
-  WeightedSum seen() const { return seen_.total(); }
+  WeightedSum seen() const { return with_plain(seen_).total(); }
   double variance() const { return variance(seen()); }  // Of the sum: between events or between replications, whichever is larger.
 
   // Of sampled durations. `longest`: the largest mean weight that an event could have which has not been seen yet.
@@ -65,7 +65,10 @@ class EventSum {
  private:
   double variance(const WeightedSum& sum) const;
   double variance_between_batches() const;
+  Weights with_plain(Weights others) const;
 
+  // Most events are short and need no caution. They are added only to `plain_`, which counts as a part of `seen_`, `cautious_` and `short_`.
+  Weights plain_;
   Weights seen_, cautious_, long_cautious_, short_;
   bool scheduled_ = false;
   double replication_sum_ = 0;

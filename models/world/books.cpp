@@ -60,6 +60,14 @@ void add_client_outages(const Books& group, std::span<const Lockout> closed, con
   }
 }
 
+// `outages` are those of zone 0. Appends the same for each other zone.
+void repeat_for_zones(std::size_t zones, std::vector<ClientOutage>& outages) {
+  const std::size_t each = outages.size();
+  outages.reserve(each * zones);
+  for (std::uint32_t zone = 1; zone < zones; ++zone)
+    for (std::size_t i = 0; i < each; ++i) outages.emplace_back(outages[i]).zone = ZoneId{zone};
+}
+
 // The books may be those of another partition on the same brokers, or have the number of a Raft group.
 template <class Entry>
 void number_from(std::size_t first, PartitionId partition, std::vector<Entry>& entries) {
@@ -169,16 +177,24 @@ Record World::finish(Instant horizon, std::uint64_t faults) {
     }
   }
   const std::vector<Instant> silences = silences_in(broker_changes_);
-  record.client_outages.reserve(record.outages.size() * plan_->options.topology.zones.size());
-  for (std::uint32_t zone = 0; zone < plan_->options.topology.zones.size(); ++zone)
+  const std::size_t zones = plan_->options.topology.zones.size();
+  record.client_outages.reserve(record.outages.size() * zones);
+  bool are_zones_alike = true;  // Only a loss of access makes the clients of one zone differ from the others.
+  for (std::uint32_t zone = 0; zone < zones; ++zone) {
+    if (zone == 1 && are_zones_alike) {
+      repeat_for_zones(zones, record.client_outages);
+      break;
+    }
     for (const GroupPlan& plan : whole_->groups) {
       if (record.copies_of(plan.partition) == 0) continue;
       const auto add = [&](const auto& books) {
+        are_zones_alike = are_zones_alike && books.access_losses().empty();
         add_client_outages(books, entrances_.closed_leaders(plan, books.tenures(), horizon), *whole_, plan.partition, zone, silences, record);
       };
       const std::uint32_t g = whole_->raft_group_of(plan.partition.value);
       g == Plan::no_raft_group ? add(in_sync_.ledger_of(plan)) : add(groups_[g]);
     }
+  }
   procedures_.report(Controls(*this, *whole_), record);
   record.fences = fences_;
   record.broker_changes = broker_changes_;

@@ -7,6 +7,15 @@
 
 namespace nines::world {
 
+namespace {
+
+bool needs_components(const services::Expression& expression) {
+  return expression.kind == services::Expression::Kind::component ||
+         std::ranges::any_of(expression.parts, needs_components);
+}
+
+}  // namespace
+
 // Each time without reads counts as an outage of its cluster's first partition.
 void put_read_outages(const Options& options, const services::Watch& watch,
                       const std::vector<failure::Change>& changes,
@@ -21,7 +30,13 @@ void put_read_outages(const Options& options, const services::Watch& watch,
     return options.services.capabilities[outage.capability].reads;
   };
   std::erase_if(all, reads);
-  std::ranges::copy_if(watch.outages(changes, {}, downs, Instant{} + record.horizon, lockouts),
+  // Faults reach a capability only through its components and partitions.
+  const auto needs_faults = [](const services::Capability& one) {
+    return one.reads && needs_components(one.works);
+  };
+  const bool has_faults = std::ranges::any_of(options.services.capabilities, needs_faults);
+  const std::span<const failure::Change> faults(changes.data(), has_faults ? changes.size() : 0);
+  std::ranges::copy_if(watch.outages(faults, {}, downs, Instant{} + record.horizon, lockouts),
                        std::back_inserter(all), reads);
   std::ranges::stable_sort(all, {}, &services::CapabilityOutage::capability);
 }
