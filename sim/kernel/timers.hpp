@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/time.hpp"
+#include "sim/kernel/key.hpp"
 
 namespace nines::sim {
 
@@ -15,37 +16,33 @@ namespace nines::sim {
 class Timers {
  public:
   struct Timer {
-    Instant due = never;
+    Instant due;
     std::uint32_t number = 0;
-
-    bool operator==(const Timer&) const = default;
   };
 
   // No timer is set at first.
-  explicit Timers(std::size_t timers) : tree_(2 * std::bit_ceil(std::max<std::size_t>(1, timers))) {}
+  explicit Timers(std::size_t timers)
+      : tree_(2 * std::bit_ceil(std::max<std::size_t>(1, timers)), make_key(never, 0, 0)) {}
 
   // The next timer. It is due `never` if none is set.
-  Timer first() const { return tree_[1]; }
+  Timer first() const { return {time_of(tree_[1]), slot_of(tree_[1])}; }
 
-  // Setting a timer to `never` cancels it. The cost is logarithmic in the number of timers.
+  // `due` is not before Instant{}, and `never` cancels the timer. The cost is logarithmic in the number of timers.
   void set(std::uint32_t number, Instant due) {
     std::size_t node = tree_.size() / 2 + number;
-    if (tree_[node].due == due) return;
-    Timer winner{due, number};
-    tree_[node] = winner;
+    if (time_of(tree_[node]) == due) return;
+    Key first = make_key(due, 0, number);
+    tree_[node] = first;
     for (; node > 1; node /= 2) {
-      const Timer rival = tree_[node ^ 1U];
-      const bool is_left_rival = node % 2 == 1;
-      if (rival.due < winner.due || (is_left_rival && rival.due == winner.due)) winner = rival;
-      if (tree_[node / 2] == winner) return;
-      tree_[node / 2] = winner;
+      first = std::min(first, tree_[node ^ 1U]);
+      tree_[node / 2] = first;
     }
   }
 
  private:
   // A tournament tree. Its second half holds the timers in order, and each node from 1 on holds the first of
   // its two children.
-  std::vector<Timer> tree_;
+  std::vector<Key> tree_;
 };
 
 }  // namespace nines::sim
