@@ -45,9 +45,10 @@ struct Table<BesideDocument<Kind>> {
     static constexpr Field<D> all[]{
         required<Constant<ApiVersion>, &D::api_version>("apiVersion", "The version of the file format."),
         required<Constant<KindWord<Kind>>, &D::kind>("kind", "The kind of the file."),
-        required<Object<MetadataDocument>, &D::metadata>("metadata", "Name and question."),
-        required<Text, &D::scenario>("scenario", "The scenario it is about: a path beside this file, or a name of the library."),
-        optional_field<SettingsText, &D::settings>("set", "Values that replace those of the scenario, by path."),
+        required<Object<MetadataDocument>, &D::metadata>("metadata", "A name for the output and, optionally, the question that this file answers."),
+        required<Text, &D::scenario>("scenario", "The scenario to use. Give a path relative to this file, or the name of a built-in scenario."),
+        optional_field<SettingsText, &D::settings>("set",
+                                                   "Overrides for values in the scenario. Each key is the path of a value, such as cluster.brokers."),
     };
     return all;
   }

@@ -25,7 +25,7 @@ bool Text::read(const Node& node, std::string& out, Context& context) {
   context.explain(node, out);
   return true;
 }
-std::string Text::schema(Definitions&) { return called(text_schema(longest_text), "a text"); }
+std::string Text::schema(Definitions&) { return called(text_schema(longest_text), "a string"); }
 
 namespace {
 bool read_name(const Node& node, std::string& out, std::string_view more, const char* expected, Context& context) {
@@ -157,7 +157,7 @@ bool Fraction::read(const Node& node, double& out, Context& context) {
   context.explain(node, node.text);
   return true;
 }
-std::string Fraction::schema(Definitions&) { return called(any_of({real_schema(0, 1), pattern_schema("^[0-9.]+ ?%$")}), "a share"); }
+std::string Fraction::schema(Definitions&) { return called(any_of({real_schema(0, 1), pattern_schema("^[0-9.]+ ?%$")}), "a fraction"); }
 
 bool Bandwidth::read(const Node& node, double& out, Context& context) {
   static const char* const expected = "a bandwidth such as '10Gbit/s' or '125MB/s'";

@@ -61,10 +61,11 @@ struct Table<LognormalText> {
   static const char* name() { return "lognormal"; }
   static Fields<LognormalText> fields() {
     static constexpr Field<LognormalText> all[]{
-        optional_field<PositiveTime, &LognormalText::median>("median", "The median duration; give it with sigma."),
-        optional_field<Sigma, &LognormalText::sigma>("sigma", "The standard deviation of the logarithm of the duration; give it with median."),
-        optional_field<PositiveTime, &LognormalText::mean>("mean", "The mean duration; give it with p99."),
-        optional_field<PositiveTime, &LognormalText::p99>("p99", "The 99th percentile of the duration; give it with mean."),
+        optional_field<PositiveTime, &LognormalText::median>("median", "The median duration. Use it together with 'sigma'."),
+        optional_field<Sigma, &LognormalText::sigma>("sigma",
+                                                     "The standard deviation of the logarithm of the duration. Use it together with 'median'."),
+        optional_field<PositiveTime, &LognormalText::mean>("mean", "The mean duration. Use it together with 'p99'."),
+        optional_field<PositiveTime, &LognormalText::p99>("p99", "The 99th percentile of the duration. Use it together with 'mean'."),
     };
     return all;
   }
@@ -77,8 +78,9 @@ struct Table<WeibullText> {
     static constexpr Field<WeibullText> all[]{
         optional_field<PositiveTime, &WeibullText::scale>("scale", "The 63rd percentile of the duration. Give either scale or mean."),
         optional_field<PositiveTime, &WeibullText::mean>("mean", "The mean duration. Give either scale or mean."),
-        required<Shape, &WeibullText::shape>(
-            "shape", "Above 1, the duration varies less than an exponential one. Below 1, it varies more. At 1 it is exponential."),
+        required<Shape, &WeibullText::shape>("shape",
+                                             "The shape parameter. A shape of 1 gives an exponential distribution. The "
+                                             "duration varies less with a higher shape, and more with a lower one."),
     };
     return all;
   }
@@ -102,8 +104,9 @@ struct Table<GammaText> {
   static Fields<GammaText> fields() {
     static constexpr Field<GammaText> all[]{
         required<PositiveTime, &GammaText::mean>("mean", "The mean duration."),
-        required<Shape, &GammaText::shape>(
-            "shape", "Above 1, the duration varies less than an exponential one. Below 1, it varies more. At 1 it is exponential."),
+        required<Shape, &GammaText::shape>("shape",
+                                           "The shape parameter. A shape of 1 gives an exponential distribution. The "
+                                           "duration varies less with a higher shape, and more with a lower one."),
     };
     return all;
   }
@@ -115,8 +118,8 @@ struct Table<ParetoText> {
   static Fields<ParetoText> fields() {
     static constexpr Field<ParetoText> all[]{
         required<PositiveTime, &ParetoText::least>("least", "The shortest duration."),
-        required<Tail, &ParetoText::tail>("tail",
-                                          "The tail index; the smaller it is, the more very long durations occur. At 1 and below there is no mean."),
+        required<Tail, &ParetoText::tail>(
+            "tail", "The tail index. A smaller index makes very long durations more common. With an index of 1 or less, the mean is infinite."),
     };
     return all;
   }

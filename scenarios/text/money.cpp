@@ -27,7 +27,7 @@ bool Decimal::read(const Node& node, std::int64_t& out, Context& context) {
   context.explain(node, node.text);
   return true;
 }
-std::string Decimal::schema(Definitions&) { return called(count_schema("number"), "a non-negative number"); }
+std::string Decimal::schema(Definitions&) { return called(count_schema("number"), "a number, 0 or more"); }
 
 bool Currency::read(const Node& node, std::string& out, Context& context) {
   static const char* const expected = "a three-letter currency code such as 'USD'";
@@ -52,6 +52,6 @@ bool MonthlyPrice::read(const Node& node, cost::Money& out, Context& context) {
   return true;
 }
 
-std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema('^' + money_pattern("month|year") + "?$"), "price per month"); }
+std::string MonthlyPrice::schema(Definitions&) { return called(pattern_schema('^' + money_pattern("month|year") + "?$"), "a price per month"); }
 
 }  // namespace nines::scenarios

@@ -13,19 +13,19 @@ Fields<Requests> aimd_fields() {
   static constexpr Field<Requests> all[]{
       field<PositiveTime, &Requests::target>(
           "target", "200ms", "Zeebe 8.9 AIMDCfg.java, requestTimeout",
-          "The target latency. The limit rises by one if a user command is committed and processed within this time. Otherwise it falls."),
-      field<Count, &Requests::initial>("initial", "100", "Zeebe 8.9 AIMDCfg.java, initialLimit", "The limit at the start."),
+          "The target latency. The limit rises by one if a client request is committed and processed within this time. Otherwise it falls."),
+      field<Count, &Requests::initial>("initial", "100", "Zeebe 8.9 AIMDCfg.java, initialLimit", "The initial request limit."),
       field<Count, &Requests::least>("least", "1", "Zeebe 8.9 AIMDCfg.java, minLimit", "The lowest limit."),
       field<Count, &Requests::most>("most", "1000", "Zeebe 8.9 AIMDCfg.java, maxLimit", "The highest limit."),
       field<Real<1, 999>, &Requests::backoff>("backoff", "0.9", "Zeebe 8.9 AIMDCfg.java, backoffRatio",
-                                              "The factor by which a late response lowers the limit."),
+                                              "The factor by which the limit is multiplied when a response misses the target latency."),
   };
   return all;
 }
 
 Fields<Requests> vegas_fields() {
   static constexpr Field<Requests> all[]{
-      field<Count, &Requests::vegas_initial>("initial", "20", "Zeebe 8.9 VegasCfg.java, initialLimit", "The limit at the start."),
+      field<Count, &Requests::vegas_initial>("initial", "20", "Zeebe 8.9 VegasCfg.java, initialLimit", "The initial request limit."),
       field<Count, &Requests::alpha>("alpha", "3", "Zeebe 8.9 VegasCfg.java, alpha", "The limit rises if fewer requests than this wait in the queue."),
       field<Count, &Requests::beta>("beta", "6", "Zeebe 8.9 VegasCfg.java, beta", "The limit falls if more requests than this wait in the queue."),
   };
@@ -36,7 +36,7 @@ struct Fixed {
   double limit = 0;
 };
 Fields<Fixed> fixed_fields() {
-  static constexpr Field<Fixed> all[]{required<Count, &Fixed::limit>("fixed", "A constant limit.")};
+  static constexpr Field<Fixed> all[]{required<Count, &Fixed::limit>("fixed", "A constant limit on the number of concurrent requests.")};
   return all;
 }
 
@@ -69,7 +69,7 @@ Fields<WriteFields> write_fields() {
   static constexpr Field<WriteFields> all[]{
       optional_field<Rate, &WriteFields::per_s>(
           "limit", "The maximum rate at which each partition writes records. A process instance with one task writes 49 records."),
-      optional_field<Throttling, &WriteFields::throttling>("throttling", "Limits writes when the exporter falls behind."),
+      optional_field<Throttling, &WriteFields::throttling>("throttling", "Settings that lower the write limit when the exporter falls behind."),
   };
   return all;
 }
@@ -121,10 +121,12 @@ bool RequestLimitText::read(const Node& node, Value& out, Context& context) {
 std::string RequestLimitText::schema(Definitions& definitions) {
   return any_of(
       {enum_schema({"off", "aimd", "vegas"}), schema_of(fixed_fields(), definitions),
-       object_schema({{"aimd", describe(schema_of(aimd_fields(), definitions), "The limit rises slowly and falls fast, as in TCP (AIMD).", "", "")}}, {"aimd"}),
-       object_schema(
-           {{"vegas", describe(schema_of(vegas_fields(), definitions), "The limit follows the length of the queue, as in TCP Vegas.", "", "")}},
-           {"vegas"})});
+       object_schema({{"aimd", describe(schema_of(aimd_fields(), definitions),
+                                        "An adaptive limit that rises slowly and falls quickly, like TCP's congestion window (AIMD).", "", "")}},
+                     {"aimd"}),
+       object_schema({{"vegas", describe(schema_of(vegas_fields(), definitions),
+                                         "An adaptive limit that depends on the length of the queue, as in TCP Vegas.", "", "")}},
+                     {"vegas"})});
 }
 
 bool WriteLimitText::read(const Node& node, Value& out, Context& context) {

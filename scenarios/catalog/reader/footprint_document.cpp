@@ -10,8 +10,10 @@ template <template <class> class Wrap>
 constexpr auto footprint_fields() {
   using D = FootprintDocument;
   return std::array{
-      optional_field<Wrap<Bytes>, &D::free_for_commands>("freeForCommands", "A broker rejects commands while less than this is free on its disk."),
-      optional_field<Wrap<Bytes>, &D::free_for_replication>("freeForReplication", "A follower accepts no entries while less than this is free."),
+      optional_field<Wrap<Bytes>, &D::free_for_commands>(
+          "freeForCommands", "The free disk space that a broker needs to accept client requests. With less free space, it rejects them."),
+      optional_field<Wrap<Bytes>, &D::free_for_replication>("freeForReplication",
+                                                            "The free disk space that a follower needs to accept log entries from the leader."),
       optional_field<Wrap<AnyTime>, &D::retention>(
           "retention", "How long the disks keep the log, regardless of snapshots. With 0, the log is kept until the next snapshot."),
       optional_field<Wrap<Bytes>, &D::quota>("quota",

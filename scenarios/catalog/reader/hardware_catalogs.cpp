@@ -102,7 +102,7 @@ struct Table<MachineTypeDocument> {
     using D = MachineTypeDocument;
     static constexpr Field<D> all[]{
         required<Integer<1, 1024>, &D::cores>("cores", "Hardware threads, as providers count virtual CPUs."),
-        required<Bytes, &D::memory>("memory", "Its memory."),
+        required<Bytes, &D::memory>("memory", "The amount of memory in each machine."),
         required<Real<1, 1'000'000>, &D::speed>("speed", "The speed of one vCPU while all are busy, relative to an m6i."),
         optional_field<Real<1, 1'000'000>, &D::thread_speed>("threadSpeed",
                                                              "The speed of one thread on an idle machine, relative to an m6i. Default: speed."),

@@ -43,11 +43,13 @@ constexpr auto in_sync_fields() {
                                                      "The size of a log segment. After a crash, a broker reads the last segment of each replica."),
       optional_field<Wrap<PositiveTime>, &D::segment_age>("segmentAge", "A segment is closed at this age, even if it is not full."),
       optional_field<Wrap<Bytes>, &D::fetch_bytes>("fetch", "The maximum amount of data that a follower fetches per partition in one round trip."),
-      optional_field<Wrap<Bytes>, &D::batch_bytes>("batch", "The default of load.size."),
+      optional_field<Wrap<Bytes>, &D::batch_bytes>("batch", "The size of one producer batch. It is used if load.size is not set."),
       optional_field<Wait, &D::handover>("handover", "The time from choosing a new leader until it accepts writes."),
       optional_field<Wait, &D::admission>("admission", "The time from a fenced broker's first heartbeat until it is unfenced."),
       optional_field<Wait, &D::rejoin>("rejoin", "The time from unfencing until an up-to-date replica rejoins the in-sync set."),
-      optional_field<Wait, &D::fetch_backoff>("fetchBackoff", "How long a follower backs off if it fetches before its preferred leader is ready."),
+      optional_field<Wait, &D::fetch_backoff>(
+          "fetchBackoff",
+          "How long a follower waits before it retries, if it tried to fetch from the preferred leader before that leader was ready."),
       optional_field<Wait, &D::stop_timeout>("stopTimeout", "How long a graceful shutdown waits for a controller before the broker is killed."),
       optional_field<Wrap<Bytes>, &D::retention_bytes>(
           "retentionBytes", "The maximum amount of data that a partition keeps, excluding its open segment. 0B means no limit."),
@@ -55,8 +57,9 @@ constexpr auto in_sync_fields() {
       optional_field<Wrap<Bytes>, &D::send_buffer_bytes>("sendBuffer", "The socket buffer of a leader. With 0B, Linux chooses the size."),
       optional_field<Wrap<Integer<1, 1000>>, &D::fetchers>("fetchers", "The number of connections from a follower to each other broker."),
       optional_field<Wait, &D::consumer_timeout>(
-          "consumerTimeout", "How long consumers stay connected to an unresponsive leader. With 0, they wait as long as producers do."),
-      optional_field<Timer, &D::metadata_age>("metadataAge", "How long clients stay with a leader that does not know that it has been replaced."),
+          "consumerTimeout", "How long consumers stay connected to an unresponsive leader. With 0, consumers wait as long as producers do."),
+      optional_field<Timer, &D::metadata_age>(
+          "metadataAge", "How long clients keep using a stale leader, which does not know that it has been replaced (metadata.max.age.ms)."),
       optional_field<Timer, &D::group_session>("groupSession",
                                                "A consumer must rejoin its group if it has not heard from its coordinator for this long."),
       optional_field<Wrap<Flag>, &D::is_tiered>("tiered", "Whether closed segments are copied to object storage."),

@@ -202,7 +202,7 @@ struct Table<EscalationDocument> {
   static Fields<EscalationDocument> fields() {
     static constexpr Field<EscalationDocument> all[]{
         optional_field<Enum<failure::Scope>, &EscalationDocument::to>(
-            "to", "The scope that the larger fault hits. It must enclose the scope of the failure mode."),
+            "to", "The scope of an escalated fault. It must contain the failure mode's own scope, as a region contains a zone."),
         optional_field<ProbabilityText, &EscalationDocument::probability>(
             "probability",
             "The probability that a fault escalates. For zone-outage, it defaults to the "
@@ -221,13 +221,15 @@ struct Table<RepairDocument> {
                                                             "Who ends the fault. With 'itself', it ends without intervention. With 'people', the "
                                                             "repair begins when somebody is on duty according to 'operations.coverage'."),
         optional_field<Integer<1, 10'000>, &RepairDocument::crews>(
-            "crews", "How many faults are repaired at the same time. Others wait in the order in which they occurred. Default: no fault waits."),
+            "crews",
+            "The number of repair crews, each of which repairs one fault at a time. If all crews are busy, "
+            "further faults wait in the order in which they occurred. Default: no limit."),
         optional_field<Name, &RepairDocument::crew>(
-            "crew", "The name of the crew. Failure modes that name the same crew share it. Default: each failure mode has its own."),
+            "crew", "The name of the crew. Failure modes that name the same crew share it. Default: each failure mode has its own crew."),
         optional_field<Integer<0, 10'000>, &RepairDocument::spares>(
             "spares", "The number of spare parts in stock. Each fault uses one, and a new one is ordered."),
         optional_field<LawText, &RepairDocument::delivery>(
-            "delivery", "The time from the order of a part until its delivery. A fault waits for it if no part is in stock."),
+            "delivery", "The delivery time of a spare part. If no part is in stock, the repair waits for the next delivery."),
     };
     return all;
   }
@@ -279,20 +281,23 @@ void apply(const RepairDocument& document, failure::Mode& mode, Context& context
 
 Fields<ModeDocument> Table<ModeDocument>::fields() {
   static constexpr Field<ModeDocument> all[]{
-      optional_field<Enum<failure::Scope>, &ModeDocument::scope>("scope", "What one fault hits. Each element of this kind fails independently."),
+      optional_field<Enum<failure::Scope>, &ModeDocument::scope>(
+          "scope", "The kind of element that a fault hits, such as a node or a zone. Each element of this kind fails independently."),
       optional_field<Enum<failure::Effect>, &ModeDocument::effect>("effect", "What a fault does to the element."),
-      optional_field<RateText, &ModeDocument::rate>("rate", "How often one element fails, per unit of time in which it is working."),
+      optional_field<RateText, &ModeDocument::rate>("rate", "How often one element fails. Only the time in which the element is working counts."),
       optional_field<ArrivalText, &ModeDocument::arrival>("arrival",
                                                           "How regular the times between faults are: 'exponential' for independent faults, 'regular' "
                                                           "for maintenance. Default: exponential, or as in the catalogue."),
       optional_field<Fraction, &ModeDocument::availability>(
-          "availability", "The availability of one element, such as '99.95%' from a provider's SLA. It replaces the rate or the duration."),
+          "availability",
+          "The availability of one element, such as '99.95%' from a provider's SLA. Set it instead of "
+          "either 'rate' or 'duration', and the missing value is derived from it."),
       optional_field<LawText, &ModeDocument::duration>("duration", "How long a fault lasts."),
       optional_field<DurationRangeText, &ModeDocument::duration_range>("durationRange", "The plausible range of the mean duration."),
       optional_field<OrOff<Object<EscalationDocument>>, &ModeDocument::escalates>(
           "escalates",
-          "The probability that a fault hits the enclosing element instead, such as the whole region of a zone: "
-          "'{to: region, probability: 5%}'. The larger element fails from the start of the fault."),
+          "The probability that a fault hits the enclosing element instead, such as the whole region of a zone: '{to: "
+          "region, probability: 5%}'. If a fault escalates, the whole larger element fails at once."),
       optional_field<RepairText, &ModeDocument::repair>("repair", "Who ends the fault, and whether it waits for operators or spare parts."),
       optional_field<Fraction, &ModeDocument::loss>(
           "loss", "The share of packets that are lost (effect lossy), or the share of CPU time that is lost (effect slow-cpu)."),
@@ -300,15 +305,16 @@ Fields<ModeDocument> Table<ModeDocument>::fields() {
           "extraDelay", "The additional delay of each message (effect slow), or of each write (effect slow-disk)."),
       optional_field<PositiveTime, &ModeDocument::within>(
           "within",
-          "Only for the scope cluster: limits the fault to multi-region clusters whose regions are close "
-          "together. Each region must be within this round-trip time of the next one."),
+          "Only for the scope cluster: a round-trip time that restricts the failure mode to multi-region clusters whose "
+          "regions are close together. Each region must be within this round-trip time of the next one."),
       optional_field<Flag, &ModeDocument::deletes>("deletes",
                                                    "Only for the effect replace on a cluster: whether an operator or software deletes the "
                                                    "data. Backups survive this, but a hot standby replicates the deletion."),
       optional_field<Enum<failure::Holder>, &ModeDocument::ends>(
           "ends",
-          "Only for the effects stop and planned-stop: whether the fault ends the container, the pod or the node. Data with that "
-          "disk.lifetime, or a shorter one, are lost. Default: depends on the scope, the effect and the platform."),
+          "Only for the effects stop and planned-stop: whether the fault destroys the container, the pod or the node. A broker "
+          "loses its data if its disk.lifetime is the same as this value, or shorter. For a fault that destroys volumes, use "
+          "the effect replace instead. Default: depends on the scope, the effect and the platform."),
       optional_field<List<Sited<Name>, 1, Single::allowed>, &ModeDocument::components>(
           "components", "Only for the scopes component and external: the components that the fault hits. Default: all."),
       optional_field<Text, &ModeDocument::source>("source", "The source of rate and duration, or the word 'assumption'."),
@@ -323,8 +329,9 @@ Fields<ModeDocument> Table<ModeDocument>::fields() {
           "'source' if the scenario gives the duration, otherwise as in the catalogue."),
       optional_field<Enum<failure::FaultKind>, &ModeDocument::kind>(
           "kind",
-          "Systemic faults are operator errors and bugs that hit the whole cluster at once. Default: systemic for the scope cluster, unless "
-          "the fault is planned, stops only exports, or has 'within'."),
+          "The category under which the downtime is reported. Systemic faults are operator errors and bugs that hit "
+          "the whole cluster at once. Default: systemic if the scope is cluster, unless the fault is planned, stops "
+          "only exports, or sets 'within'. All other faults are infrastructure faults."),
   };
   return all;
 }

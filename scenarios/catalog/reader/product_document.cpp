@@ -161,8 +161,10 @@ struct Table<KeepAliveDocument> {
   static const char* name() { return "keepAlive"; }
   static Fields<KeepAliveDocument> fields() {
     static constexpr Field<KeepAliveDocument> all[]{
-        required<KeepAliveTime, &KeepAliveDocument::least>("min", "The first clients leave after this time."),
-        required<KeepAliveTime, &KeepAliveDocument::most>("max", "The last clients leave after this time."),
+        required<KeepAliveTime, &KeepAliveDocument::least>("min",
+                                                           "The time after which the first clients drop their connection to an unresponsive server."),
+        required<KeepAliveTime, &KeepAliveDocument::most>("max",
+                                                          "The time after which the last clients drop their connection to an unresponsive server."),
     };
     return all;
   }

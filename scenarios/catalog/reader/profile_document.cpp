@@ -85,21 +85,25 @@ constexpr auto raft_fields(const char* fallback) {
   return std::array{
       field<Wrap<Timer>, &D::heartbeat>("heartbeat", fallback, "", "The interval at which a leader sends heartbeats."),
       field<Wrap<Flag>, &D::heartbeat_only_when_idle>("heartbeatOnlyWhenIdle", fallback, "",
-                                                      "The leader sends no heartbeat while an append is in flight."),
+                                                      "If true, the leader sends no heartbeat while an append is in flight."),
       field<Wrap<Flag>, &D::heartbeat_checks_log>("heartbeatChecksLog", fallback, "",
-                                                  "Whether a heartbeat is an empty append, which names the previous entry and which a "
-                                                  "follower can reject. If false, a heartbeat contains no log position."),
+                                                  "If true, a heartbeat is an empty append, and a follower rejects it if its log "
+                                                  "does not match. If false, a heartbeat contains no log position."),
       field<Wrap<Timer>, &D::election_timeout>("electionTimeout", fallback, "",
                                                "The shortest time that a follower waits for its leader before it starts an election."),
-      field<Wrap<Timer>, &D::election_timeout_max>("electionTimeoutMax", fallback, "", "The longest election timeout, if it is random."),
-      field<Wrap<Enum<raft::TimeoutLaw>>, &D::timeout_law>(
-          "timeoutLaw", fallback, "", "How the election timeout is drawn: always the same, uniformly from its range, or in whole ticks."),
+      field<Wrap<Timer>, &D::election_timeout_max>("electionTimeoutMax", fallback, "", "The upper limit of a randomised election timeout."),
+      field<Wrap<Enum<raft::TimeoutLaw>>, &D::timeout_law>("timeoutLaw", fallback, "",
+                                                           "How the election timeout is chosen. It can be constant ('fixed'), a random time within "
+                                                           "its range ('uniform'), or a random whole number of ticks ('ticks')."),
       field<Wrap<Enum<raft::Redraw>>, &D::redraw>(
           "redraw", fallback, "",
-          "When a new election timeout is drawn: after each contact with the leader, in each term, or when the previous timeout expires."),
-      field<Wrap<Span>, &D::tick>("tick", fallback, "", "The length of the ticks in which a member counts time. With 0, time is continuous."),
-      field<Wrap<Flag>, &D::priority_election>("priorityElection", fallback, "",
-                                               "Members of low priority wait for another election timeout before they become candidates."),
+          "When a member picks a new random election timeout. It can do so after each contact with the leader "
+          "('each-reset'), once per term ('each-term'), or when the previous timeout expires ('each-end')."),
+      field<Wrap<Span>, &D::tick>("tick", fallback, "",
+                                  "The length of one tick, for products that count their timeouts in ticks. Use 0 for other products."),
+      field<Wrap<Flag>, &D::priority_election>(
+          "priorityElection", fallback, "",
+          "If true, members with a low priority wait for an additional election timeout before they become candidates."),
       field<Wrap<Enum<raft::PreVote>>, &D::pre_vote>(
           "preVote", fallback, "",
           "Whether a member asks the others before it starts a new term. With 'log-only', they agree if its log is "
@@ -112,12 +116,13 @@ constexpr auto raft_fields(const char* fallback) {
                                                          "Whether a voter ignores requests for its vote while it hears from a leader."),
       field<Wrap<Enum<raft::Trust>>, &D::trust>(
           "trust", fallback, "",
-          "How long a voter considers its leader alive after the last contact: for electionTimeout, or until its own, randomly longer timeout."),
-      field<Wrap<Flag>, &D::answers_stale_votes>("answersStaleVotes", fallback, "",
-                                                 "A member explicitly rejects a candidate from an older term. If false, it ignores the request."),
+          "How long a voter considers its leader alive after the last contact. With 'election-timeout', this time is "
+          "electionTimeout. With 'own-wait', it is the voter's own randomised timeout, which can be longer."),
+      field<Wrap<Flag>, &D::answers_stale_votes>(
+          "answersStaleVotes", fallback, "", "If true, a member explicitly rejects a candidate from an older term. If false, it ignores the request."),
       field<Wrap<Flag>, &D::answers_stale_leaders>(
           "answersStaleLeaders", fallback, "",
-          "A member replies to a leader from an older term with the current term. If false, it ignores the message."),
+          "If true, a member tells a leader from an older term what the current term is. If false, it ignores the message."),
       field<Wrap<Span>, &D::check_quorum_window>("checkQuorumWindow", fallback, "",
                                                  "A leader steps down if it has not heard from a quorum for this long. 0 means never."),
       field<Wrap<Span>, &D::check_quorum_interval>("checkQuorumInterval", fallback, "",
@@ -126,23 +131,26 @@ constexpr auto raft_fields(const char* fallback) {
                                               "The shortest time that a candidate waits for votes. With 0, it waits for one election timeout."),
       field<Wrap<Span>, &D::vote_timeout_max>("voteTimeoutMax", fallback, "", "The longest time that a candidate waits for votes."),
       field<Wrap<Integer<0, 1000>>, &D::vote_attempts>(
-          "voteAttempts", fallback, "", "How often in a row a member may be a candidate before it becomes a follower again. 0 means no limit."),
+          "voteAttempts", fallback, "", "How many elections in a row a candidate may start before it becomes a follower again. 0 means no limit."),
       field<Wrap<Flag>, &D::candidate_yields>(
           "candidateYields", fallback, "",
-          "A candidate that is rejected by a majority becomes a follower at once. If false, it waits for its timeout."),
+          "If true, a candidate becomes a follower as soon as a majority has rejected it. If false, it waits for its timeout."),
       field<Wrap<Integer<1, 100'000>>, &D::append_window>("appendWindow", fallback, "",
                                                           "The number of appends that may be in flight to each follower."),
       field<Wrap<Bytes>, &D::append_batch>("appendBatch", fallback, "", "The largest size of one append."),
-      field<Wrap<Flag>, &D::probe_after_election>("probeAfterElection", fallback, "",
-                                                  "A new leader sends one append at a time until it knows the log of the follower."),
+      field<Wrap<Flag>, &D::probe_after_election>(
+          "probeAfterElection", fallback, "",
+          "If true, a new leader sends one append at a time until it has found out where the follower's log matches its own."),
       field<Wrap<Flag>, &D::match_may_fall>("matchMayFall", fallback, "",
-                                            "A follower may reject entries that it has acknowledged before, because it has lost its disk."),
+                                            "If true, the leader accepts that a follower may no longer have entries that it "
+                                            "once acknowledged. This happens when the follower loses its disk."),
       field<Wrap<Flag>, &D::announce_commit>(
           "announceCommit", fallback, "",
-          "The leader sends a new commit index at once. If false, it sends the index with the next append or heartbeat."),
+          "If true, the leader sends a new commit index immediately. If false, it sends the index with the next append or heartbeat."),
       field<Wrap<Enum<raft::Replication>>, &D::replication>("replication", fallback, "",
                                                             "Whether the leader sends entries ('push') or the followers fetch them ('pull')."),
-      field<Wrap<Flag>, &D::transfer_on_stop>("transferOnStop", fallback, "", "A leader that is shut down gracefully first transfers its leadership."),
+      field<Wrap<Flag>, &D::transfer_on_stop>("transferOnStop", fallback, "",
+                                              "If true, a leader transfers its leadership before a graceful shutdown."),
       field<Wrap<Span>, &D::transfer_timeout>("transferTimeout", fallback, "",
                                               "The time after which a leadership transfer is abandoned. With 0, this is one election timeout."),
       field<Wrap<Enum<raft::Rebalance>>, &D::rebalance>(
@@ -156,12 +164,14 @@ constexpr auto raft_fields(const char* fallback) {
                                              "The interval between snapshots. With 0, snapshotEntries applies instead."),
       field<Wrap<Entries>, &D::snapshot_entries>("snapshotEntries", fallback, "",
                                                  "The number of entries between snapshots. With 0, snapshotPeriod applies instead."),
-      field<Wrap<Entries>, &D::snapshot_keep>("snapshotKeep", fallback, "", "The number of entries before a snapshot that stay in the log."),
+      field<Wrap<Entries>, &D::snapshot_keep>("snapshotKeep", fallback, "",
+                                              "The number of older entries that stay in the log after a snapshot has been taken."),
       field<Wrap<Entries>, &D::snapshot_prefer>(
           "snapshotPrefer", fallback, "",
           "A follower that is this many entries behind the snapshot receives the snapshot instead of the entries. 0 means never."),
-      field<Wrap<Flag>, &D::snapshot_on_demand>("snapshotOnDemand", fallback, "",
-                                                "The leader takes a new snapshot for a follower. If false, it sends the last one on its disk."),
+      field<Wrap<Flag>, &D::snapshot_on_demand>(
+          "snapshotOnDemand", fallback, "",
+          "If true, the leader takes a fresh snapshot when a follower needs one. If false, it sends the latest snapshot on its disk."),
       field<Wrap<Bytes>, &D::snapshot_chunk>("snapshotChunk", fallback, "",
                                              "The size of the chunks in which a snapshot is sent, one at a time. With 0, it is sent in one piece."),
       field<Wrap<Span>, &D::snapshot_timeout>("snapshotTimeout", fallback, "",
@@ -171,21 +181,24 @@ constexpr auto raft_fields(const char* fallback) {
           "How a leader makes sure that a read is up to date: by an entry in the log, by a round of heartbeats, or by a lease."),
       field<Wrap<Span>, &D::lease>(
           "lease", fallback, "", "How long a leader may serve reads after a quorum has acknowledged its heartbeat. 0 means that there is no lease."),
-      field<Wrap<Span>, &D::quiesce_after>("quiesceAfter", fallback, "", "A group that is idle for this long stops its heartbeats. 0 means never."),
+      field<Wrap<Span>, &D::quiesce_after>(
+          "quiesceAfter", fallback, "",
+          "A Raft group that has been idle for this long quiesces, which means that it stops sending heartbeats. 0 means never."),
       field<Wrap<Flag>, &D::hung_disk_stops_heartbeats>(
           "hungDiskStopsHeartbeats", fallback, "",
-          "Heartbeats come from the thread that waits for the disk. A leader with a hung disk is therefore replaced."),
+          "If true, a leader sends no heartbeats while it waits for its disk. A leader with a hung disk is then replaced."),
       field<Wrap<Span>, &D::leader_gone_after>(
           "leaderGoneAfter", fallback, "",
-          "How long after the crash of a leader the others learn of it by gossip and start an election. 0 means that "
-          "there is no gossip. In groups that stop their heartbeats, only inactive members react."),
+          "How long the product's gossip protocol needs to tell the followers that their leader has crashed or is cut off. "
+          "The followers then start an election. Use 0 if the product has no such protocol. If 'quiesceAfter' is set, only "
+          "quiesced followers react to gossip, and the others wait for their election timeout."),
       field<Wrap<Flag>, &D::follower_flush_before_ack>("followerFlushBeforeAck", fallback, "",
-                                                       "A follower writes entries to disk before it acknowledges them."),
+                                                       "If true, a follower flushes entries to disk before it acknowledges them."),
       field<Wrap<Flag>, &D::leader_flush_before_commit>(
           "leaderFlushBeforeCommit", fallback, "",
-          "The leader writes entries to disk after the quorum has acknowledged them and before it commits them."),
-      field<Wrap<Span>, &D::flush_delay>("flushDelay", fallback, "",
-                                         "Entries are acknowledged at once and written to disk this much later. A crash loses them."),
+          "If true, the leader flushes entries to disk after a quorum has acknowledged them, and commits them only after that flush."),
+      field<Wrap<Span>, &D::flush_delay>(
+          "flushDelay", fallback, "", "The delay between acknowledging an entry and flushing it to disk. A crash during this time loses the entry."),
       field<Wrap<Enum<raft::AfterPause>>, &D::after_pause>("afterPause", fallback, "",
                                                            "What a process does first after a pause: run its expired timers, or read its messages."),
       field<Wrap<Enum<raft::Gateway>>, &D::gateway>("gateway", fallback, "",
@@ -195,8 +208,8 @@ constexpr auto raft_fields(const char* fallback) {
       field<Wrap<AnyTime>, &D::services_start>("servicesStart", fallback, "",
                                                "The time from the first commit of a new leader until it serves requests."),
       field<Wrap<Span>, &D::link_heartbeat>("linkHeartbeat", fallback, "",
-                                            "The heartbeat interval of each connection, in a product that sends entries over a separate "
-                                            "connection. With 0, there is only one connection, and it has no heartbeat of its own."),
+                                            "The interval of connection-level heartbeats, for products that use a separate connection for log "
+                                            "entries. Use 0 if the product has a single connection without such heartbeats."),
       // A profile may leave out the following keys.
       field<Wrap<Span>, &D::detector_interval>("detectorInterval", "", "",
                                                "How often a node's failure detector is polled. The election timeout begins at the first poll "
@@ -207,15 +220,17 @@ constexpr auto raft_fields(const char* fallback) {
           "shortWaitMin", "", "",
           "The minimum wait before an early election. A member that starts an early election does not wait for its election timeout."),
       field<Wrap<Span>, &D::short_wait_max>("shortWaitMax", "", "", "The maximum wait before an early election."),
-      field<Wrap<Flag>, &D::hurries_after_close>("hurriesAfterClose", "", "",
-                                                 "Followers start an early election when the leader's process dies and its "
-                                                 "connections close. A node or zone that fails closes no connection."),
-      field<Wrap<Flag>, &D::hurries_after_start>("hurriesAfterStart", "", "", "A member starts an early election after it has started."),
+      field<Wrap<Flag>, &D::hurries_after_close>(
+          "hurriesAfterClose", "", "",
+          "If true, followers start an early election when the leader's process dies and its connections close. "
+          "This does not help when a node or zone fails, because the connections then stay open."),
+      field<Wrap<Flag>, &D::hurries_after_start>("hurriesAfterStart", "", "",
+                                                 "If true, a member starts an early election right after its own startup."),
       field<Wrap<Enum<raft::AfterRefusal>>, &D::after_refusal>("afterRefusal", "", "",
                                                                "What a member does when it refuses a vote: nothing, restart its election timeout, "
                                                                "or start an early election if its own log is more up to date."),
       field<Wrap<Flag>, &D::stale_leader_resets_timer>("staleLeaderResetsTimer", "", "",
-                                                       "A message from the leader of an older term restarts the election timeout too."),
+                                                       "If true, even a message from the leader of an older term restarts the election timeout."),
       field<Wrap<Timer>, &D::reconnect_after>(
           "reconnectAfter", "", "",
           "A connection is replaced if nothing has arrived on it for this long. After a shorter link failure, messages wait "

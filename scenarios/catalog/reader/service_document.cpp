@@ -20,34 +20,41 @@ template <template <class> class Wrap>
 constexpr auto service_fields(const char* fallback) {
   using D = ServiceDocument;
   return std::array{
-      field<Wrap<Cost>, &D::processing>("processing", fallback, "",
-                                        "The CPU time of one entry in the processing thread of its partition, on a core of speed 1."),
-      field<Wrap<Cost>, &D::leader>("leader", fallback, "", "The CPU time of the leader outside the processing thread."),
-      field<Wrap<Cost>, &D::leader_batch>("leaderBatch", fallback, "", "The CPU time of the leader for each batch that it writes, whatever its size."),
+      field<Wrap<Cost>, &D::processing>("processing", fallback, "", "The CPU time that a partition's processing thread needs for one entry."),
+      field<Wrap<Cost>, &D::leader>("leader", fallback, "", "The CPU time that the leader needs for one entry, outside the processing thread."),
+      field<Wrap<Cost>, &D::leader_batch>("leaderBatch", fallback, "",
+                                          "The CPU time that the leader needs for each batch that it writes, regardless of the batch size."),
       field<Wrap<Cost>, &D::linger>("linger", "", "", "How long the leader collects entries before it writes a batch, counted from the first entry."),
-      field<Wrap<Cost>, &D::follower>("follower", fallback, "", "The CPU time of each follower."),
-      field<Wrap<Cost>, &D::follower_batch>("followerBatch", fallback, "", "The CPU time of each follower for each batch that it receives."),
+      field<Wrap<Cost>, &D::follower>("follower", fallback, "", "The CPU time that each follower needs for one entry."),
+      field<Wrap<Cost>, &D::follower_batch>("followerBatch", fallback, "", "The CPU time that a follower needs for each batch that it receives."),
       field<Wrap<Real<0, 250>>, &D::per_follower>(
           "perFollower", "", "",
-          "How much each additional follower increases the leader's CPU time, relative to a group with three replicas. "
-          "Fewer replicas reduce the time. The value is 0 if only 'processing' or 'leader' is given."),
-      field<Wrap<Cost>, &D::gateway>("gateway", fallback, "", "The CPU time of the broker or gateway that accepts the request."),
-      field<Wrap<Cost>, &D::exporter>("exporter", fallback, "", "The CPU time of the leader for exporting. It does not count if nothing is exported."),
+          "The fraction by which each additional follower increases the leader's CPU time, compared with a group of three replicas. With "
+          "fewer replicas, the CPU time falls accordingly. If you set 'processing' or 'leader' but not this key, it is 0."),
+      field<Wrap<Cost>, &D::gateway>("gateway", fallback, "", "The CPU time per entry on the broker or gateway that receives the client's request."),
+      field<Wrap<Cost>, &D::exporter>("exporter", fallback, "",
+                                      "The CPU time that the leader needs to export one entry. It is ignored if nothing is exported."),
       field<Wrap<Real<0, 1'000'000>>, &D::exported>("exported", fallback, "",
                                                     "The number of records per entry that are exported. With 0, nothing is exported. "
                                                     "With processInstances, the default is derived from the load."),
       field<Wrap<Cost>, &D::storage>("storage", "", "",
-                                     "The CPU time of Elasticsearch or OpenSearch for one exported record and one "
-                                     "replica of it. With 0, the storage is never a bottleneck."),
+                                     "The CPU time that Elasticsearch or OpenSearch needs to index one exported record, including "
+                                     "one replica of that record. With 0, the storage is never a bottleneck."),
       field<Wrap<Cost>, &D::optimize>("optimize", "", "", "The CPU time that Optimize adds in the secondary storage for one exported record."),
-      field<Wrap<Real<0, 100'000>>, &D::idle_cores>("idleCores", fallback, "", "The number of cores of speed 1 that a broker uses without load."),
-      field<Wrap<Real<10, 1000>>, &D::cpu_share>("cpuShare", fallback, "", "The share of the CPU that a plan may use."),
-      field<Wrap<Real<10, 1000>>, &D::least_carried>("leastCarried", "", "",
-                                                     "The lowest throughput of measured clusters, as a share of what these costs predict."),
-      field<Wrap<Real<1000, 10'000>>, &D::most_carried>("mostCarried", "", "",
-                                                        "The highest throughput of measured clusters, as a share of what these costs predict."),
+      field<Wrap<Real<0, 100'000>>, &D::idle_cores>("idleCores", fallback, "", "The CPU usage of an idle broker, in cores of speed 1."),
+      field<Wrap<Real<10, 1000>>, &D::cpu_share>(
+          "cpuShare", fallback, "",
+          "The fraction of each core's time that the brokers can use. The capacity calculation leaves the rest as headroom."),
+      field<Wrap<Real<10, 1000>>, &D::least_carried>(
+          "leastCarried", "", "",
+          "The factor that gives the lower end of the reported throughput range. It is the lowest ratio of measured to "
+          "predicted throughput in load tests of real clusters. It is ignored if you set load.calibrate."),
+      field<Wrap<Real<1000, 10'000>>, &D::most_carried>(
+          "mostCarried", "", "",
+          "The factor that gives the upper end of the reported throughput range. It is the highest ratio of measured to "
+          "predicted throughput in load tests of real clusters. It is ignored if you set load.calibrate."),
       field<Wrap<Enum<workload::Service::Variability>>, &D::variability>("variability", fallback, "",
-                                                                         "Whether the processing time is constant or exponential."),
+                                                                         "Whether the processing time is constant or exponentially distributed."),
   };
 }
 

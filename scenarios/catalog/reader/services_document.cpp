@@ -73,8 +73,8 @@ std::string NeedText::schema(Definitions& definitions) {
 
 Fields<RequestsDocument> Table<RequestsDocument>::fields() {
   static constexpr Field<RequestsDocument> all[]{
-      optional_field<Real<0, 1'024'000>, &RequestsDocument::cpu>("cpu", "The CPU in cores, such as 0.5."),
-      optional_field<Bytes, &RequestsDocument::memory>("memory", "The memory, such as 2Gi."),
+      optional_field<Real<0, 1'024'000>, &RequestsDocument::cpu>("cpu", "The amount of CPU in cores, such as 0.5."),
+      optional_field<Bytes, &RequestsDocument::memory>("memory", "The amount of memory, such as 2Gi."),
   };
   return all;
 }

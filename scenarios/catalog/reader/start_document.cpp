@@ -14,43 +14,49 @@ constexpr auto start_fields() {
   return std::array{
       optional_field<Wrap<StartTime>, &D::probe>(
           "probe",
-          "How long a startup or liveness probe waits for a starting broker before it kills it. A longer start causes "
-          "an alarm. 0 means that there is no probe. Default: no probe, as in Camunda's Helm chart."),
+          "How long a startup or liveness probe waits for a starting broker before it kills it. If a broker needs longer to start, "
+          "the output shows an alarm. 0 means that there is no probe. Default: no probe, as in Camunda's Helm chart."),
       optional_field<Wrap<StartTime>, &D::ready_after>("readyAfter",
-                                                       "The time from the moment given by 'readyWhen' until a restarted broker counts as "
-                                                       "available. Rolling updates and disruption budgets wait this long before the next broker is "
-                                                       "stopped. Default: 30s (assumption), or 0s with 'readyWhen: running'."),
+                                                       "How long a restarted broker still counts as unavailable after it has met the condition in "
+                                                       "'readyWhen'. Rolling updates and node drains wait for this time before they stop the next "
+                                                       "broker. Default: 30s (assumption), or 0s with 'readyWhen: running'."),
       optional_field<Wrap<Enum<failure::Readiness::When>>, &D::ready_when>(
           "readyWhen",
-          "What the readiness probe checks. With 'joined', the broker must have opened its state and caught up. With "
-          "'running', only the container must be running, which also describes a pod without a probe. The container "
-          "starts before the fault ends, by the time given in `process`. Default: joined."),
+          "What the readiness probe checks. With 'joined', the probe passes once the broker has loaded its state and caught up with "
+          "the leaders. With 'running', it passes as soon as the container has started, even if the broker's process is not running "
+          "yet (see 'process'). Use 'running' for a pod without a readiness probe too. Default: joined."),
       optional_field<Wrap<Flag>, &D::is_added>("addToFaults",
-                                               "Whether the startup time is added to the duration of each stop. Set it to false if your "
-                                               "durations already end when the broker has caught up. Default: true if the cluster has a load or "
-                                               "a given state, and the profile or the scenario gives the startup costs."),
-      optional_field<Wrap<StartTime>, &D::process>(
-          "process", "The time until the process is running. Each fault's duration already includes it, so it matters only for probes."),
-      optional_field<Wrap<Bandwidth>, &D::open>("open", "How fast a broker opens the states of its replicas, one after the other."),
-      optional_field<Wrap<ReplayTime>, &D::replay>("replay", "The time to replay one entry of the log since the last snapshot."),
+                                               "Whether the startup time is added to the duration of each stop. Set it to false if your fault "
+                                               "durations already include the time to start and catch up. Default: true if the scenario sets a load "
+                                               "or a state size, and startup times are known from the profile or the scenario."),
+      optional_field<Wrap<StartTime>, &D::process>("process",
+                                                   "The time from the start of the container until the broker's process is running. The duration "
+                                                   "of each fault already includes this time, so it matters only for probes."),
+      optional_field<Wrap<Bandwidth>, &D::open>(
+          "open", "How fast a starting broker loads the state of its replicas from disk. It loads one replica at a time."),
+      optional_field<Wrap<ReplayTime>, &D::replay>(
+          "replay", "The time to replay one log entry. After a quorum loss, a broker replays all entries since its last snapshot."),
       optional_field<Wrap<StartTime>, &D::connect>(
-          "connect", "The time from when a broker has opened its state until the leaders begin to send it the missed entries."),
-      optional_field<Wrap<Flag>, &D::sends_missed>(
-          "sendsMissed", "A follower that has missed a snapshot is sent only the entries that it lacks, not the whole state."),
+          "connect", "How long a broker waits, after loading its state, until the leaders begin to send it the entries that it missed."),
+      optional_field<Wrap<Flag>, &D::sends_missed>("sendsMissed",
+                                                   "If true, a follower receives only the entries that it lacks, even if the leader has "
+                                                   "taken a snapshot in the meantime. It does not receive the whole state."),
       optional_field<Wrap<Bandwidth>, &D::transfer>(
           "transfer", "How fast one snapshot is sent between nearby brokers. Distance, disks and the network can lower the rate."),
-      optional_field<Wrap<ReplayTime>, &D::transfer_entry>("transferEntry",
-                                                           "The time to send a follower one entry of the log, in addition to its bytes."),
-      optional_field<Wrap<Bytes>, &D::window>("transferWindow",
-                                              "The sender of a snapshot waits for one round trip each time it has sent this many bytes."),
+      optional_field<Wrap<ReplayTime>, &D::transfer_entry>(
+          "transferEntry",
+          "The fixed overhead of sending one log entry to a follower that is catching up. It is added to the time for transferring the bytes."),
+      optional_field<Wrap<Bytes>, &D::window>(
+          "transferWindow", "The amount of snapshot data that a leader sends before it waits one round trip for an acknowledgement."),
       optional_field<Wrap<Bandwidth>, &D::restore>("restore", "How fast a follower loads a received snapshot before it accepts entries again."),
-      optional_field<Wrap<Flag>, &D::keeps_log>("keepsLog", "A leader deletes no log while it sends a snapshot, so a follower always catches up."),
+      optional_field<Wrap<Flag>, &D::keeps_log>(
+          "keepsLog", "If true, a leader does not delete log entries while it is sending a snapshot, so the follower can always catch up."),
       optional_field<Wrap<StartTime>, &D::least_interval>("minSnapshotInterval",
                                                           "The minimum time between snapshots that are triggered by the number of entries."),
       optional_field<Wrap<StartTime>, &D::unseal>(
-          "unseal", "How long operators need to unseal a process after it has started. 0 means that it does not start sealed."),
-      optional_field<Wrap<StartTime>, &D::call_out>("callOut",
-                                                    "How long it takes to gather the operators for unsealing, unless the stop was planned."),
+          "unseal", "How long operators need to unseal a process after it has started. Use 0 if the product needs no unsealing."),
+      optional_field<Wrap<StartTime>, &D::call_out>(
+          "callOut", "How long it takes to gather the operators who unseal a server. This time is not added after a planned stop."),
   };
 }
 

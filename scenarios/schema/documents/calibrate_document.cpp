@@ -30,7 +30,7 @@ struct Table<LoopRowDocument> {
     static constexpr Field<LoopRowDocument> all[]{
         required<Integer<1, 1'000'000>, &LoopRowDocument::clients>(
             "clients", "The number of clients. Each sends its next append after the response to the previous one."),
-        required<Rate, &LoopRowDocument::throughput>("throughput", "The rate of completed appends, summed over all clients."),
+        required<Rate, &LoopRowDocument::throughput>("throughput", "The rate at which appends completed, summed over all clients."),
         optional_field<Answer, &LoopRowDocument::latency>(
             "latency", "The mean time until a client gets the response to an append. Default: clients / throughput."),
     };
@@ -49,7 +49,7 @@ struct Table<LoopDocument> {
                                                                 "The number of replicas of the measured group. Default: the cluster's replication."),
         required<Way, &LoopDocument::rtt>("rtt", "The round-trip time between the measured replicas. Use 0 if they run on one machine."),
         required<Way, &LoopDocument::flush>("flush", "The mean fsync time of the measured disks. Use 0 if nothing waits for an fsync."),
-        optional_field<Bytes, &LoopDocument::value>("value", "The size of an append. Default: the size given in the load."),
+        optional_field<Bytes, &LoopDocument::value>("value", "The size of each append in the benchmark. Default: the size given in the load."),
     };
     return all;
   }

@@ -52,12 +52,13 @@ struct Table<ZoneShareDocument> {
   static const char* name() { return "zoneShare"; }
   static Fields<ZoneShareDocument> fields() {
     static constexpr Field<ZoneShareDocument> all[]{
-        required<PlaceName, &ZoneShareDocument::zone>("zone", "A zone, or a region to mean all of its zones."),
+        required<PlaceName, &ZoneShareDocument::zone>("zone", "The name of a zone. You can also name a region, which stands for all of its zones."),
         required<Integer<1, 15>, &ZoneShareDocument::replicas>("replicas", "The number of replicas of each partition in this zone."),
         required<Integer<1, 1'000'000>, &ZoneShareDocument::priority>(
             "priority",
-            "The zone with the highest priority gets the preferred leaders. If several zones tie, Zeebe uses the first one. If all "
-            "zones tie, Zeebe uses round robin and ignores `replicas`. Other products spread the leaders over the tied zones."),
+            "The election priority of the zone. The preferred leaders run in the zone with the highest priority. "
+            "If several zones tie, Zeebe uses the first one. If all zones tie, Zeebe uses round robin and "
+            "ignores `replicas`. Other products spread the leaders over the tied zones."),
     };
     return all;
   }
@@ -68,9 +69,10 @@ struct Table<PlacementDocument> {
   static const char* name() { return "placementByName"; }
   static Fields<PlacementDocument> fields() {
     static constexpr Field<PlacementDocument> all[]{
-        optional_field<List<Object<FixedPartitionDocument>, 1>, &PlacementDocument::fixed>("fixed", "Lists the brokers of every partition."),
-        optional_field<List<Object<ZoneShareDocument>, 1>, &PlacementDocument::shares>("zoneAware",
-                                                                                       "Gives the number of replicas and the priority of each zone."),
+        optional_field<List<Object<FixedPartitionDocument>, 1>, &PlacementDocument::fixed>(
+            "fixed", "An explicit list of the brokers that host each partition."),
+        optional_field<List<Object<ZoneShareDocument>, 1>, &PlacementDocument::shares>(
+            "zoneAware", "The number of replicas in each zone, and the zone's priority in leader elections."),
     };
     return all;
   }
@@ -154,9 +156,10 @@ struct Table<HistoryDocument> {
                                            "The number of process instances on a typical day. Default: the load multiplied by the busy hours."),
         optional_field<Count, &D::running>("running", "The number of process instances that are running at the same time. Default: 0."),
         optional_field<Bytes, &D::size>("size",
-                                        "The measured size of one copy of the history. Default: computed from the keys above and from the process."),
+                                        "The measured size of one copy of the history. Default: computed from the other "
+                                        "keys of 'history' and from the size of a process instance."),
         optional_field<Bytes, &D::disk>(
-            "disk", "The disk of each storage node. Default: the disk of its node pool, or the one under costs.secondaryStorage."),
+            "disk", "The disk size of each storage node. Default: the disk of its node pool, or the one under costs.secondaryStorage."),
         optional_field<Bandwidth, &D::copy_rate>(
             "restoreRate",
             "How fast each node restores or backs up data. Default: 40MiB/s as in Elasticsearch, or 125MiB/s for "
@@ -204,10 +207,10 @@ struct Table<LoadDocument> {
                                                                          "month or year is spread over these days. Default: every day."),
         optional_field<LoadRate, &LoadDocument::assumed>(
             "assumed",
-            "The placeholder rate that an import assumed. As long as the load equals this rate, no design "
-            "is rejected as too small. The results show each design's limit instead."),
-        optional_field<CalibrationText, &LoadDocument::calibrate>("calibrate",
-                                                                  "Measurements from a real cluster, which are used to fit the cost of a command."),
+            "The load that the import chose as a placeholder, because your files did not specify one. As long as the load equals this "
+            "placeholder, no design is rejected as too small. The results instead show the highest load that each design sustains."),
+        optional_field<CalibrationText, &LoadDocument::calibrate>(
+            "calibrate", "Load test results from a real cluster. They are used to estimate how much CPU time each request needs."),
     };
     return all;
   }
@@ -313,10 +316,14 @@ struct Table<TopicDocument> {
   static Fields<TopicDocument> fields() {
     using D = TopicDocument;
     static constexpr Field<D> all[]{
-        required<Text, &D::name>("name", "The name of the topic. Only consumers need the topic `__consumer_offsets`."),
+        required<Text, &D::name>("name",
+                                 "The name of the topic. The topic '__consumer_offsets' is special, because an "
+                                 "outage of its partitions affects consumers but not producers."),
         required<Integer<1, 20'000>, &D::partitions>("partitions", "The number of partitions. The topic's load is spread evenly over them."),
         optional_field<Bandwidth, &D::throughput>(
-            "throughput", "The topic's part of the cluster's load. Default: the remaining load is spread evenly over the partitions."),
+            "throughput",
+            "The write throughput of this topic, which is part of the cluster's load. Default: the topics without "
+            "this key share the rest of the load, in proportion to their number of partitions."),
         optional_field<Integer<1, 15>, &D::replication>("replication", "The replication factor of the topic. Default: the same as the cluster."),
         optional_field<Integer<1, 15>, &D::min_replicas>("minReplicas", "The topic's min.insync.replicas. Default: as in 'inSync'."),
         optional_field<Flag, &D::unclean_election>("uncleanElection",
@@ -355,15 +362,19 @@ struct Table<ViaDocument> {
     static constexpr Field<ViaDocument> all[]{
         optional_field<Enum<clients::Via::Kind>, &ViaDocument::kind>(
             "kind",
-            "What clients connect through: nothing, a Kubernetes Service, a proxy, or an address that "
-            "fails over between regions. Default: whatever the client library needs."),
-        optional_field<ClientTime, &ViaDocument::removes_after>(
-            "removesAfter", "The time until an unresponsive server stops receiving new connections. Default: 50s, or 11s for a proxy."),
-        optional_field<Flag, &ViaDocument::closes_connections>("closesConnections",
-                                                               "Whether open connections are closed when a server is removed. Default: false."),
-        optional_field<Flag, &ViaDocument::finds_frozen>("findsFrozen",
-                                                         "Whether the health check detects a frozen process. A check that only the "
-                                                         "kernel answers does not. Default: true, or false for a proxy."),
+            "How clients connect to the servers. They can connect directly ('direct'), through a Kubernetes Service ('service'), through a "
+            "proxy ('proxy'), or through an address that fails over between regions ('global'). Default: 'direct' if the client library "
+            "accepts several server addresses. Otherwise it is 'service' in one region and 'global' in several regions."),
+        optional_field<ClientTime, &ViaDocument::removes_after>("removesAfter",
+                                                                "How long the load balancer keeps sending new connections to a server that "
+                                                                "has stopped responding. Default: 50s, or 11s for a proxy."),
+        optional_field<Flag, &ViaDocument::closes_connections>(
+            "closesConnections",
+            "Whether the load balancer closes the open connections to a server when it takes that server out of rotation. Default: false."),
+        optional_field<Flag, &ViaDocument::finds_frozen>(
+            "findsFrozen",
+            "Whether the load balancer's health check detects a frozen process. A plain TCP check does not, because the "
+            "kernel still accepts connections for a frozen process. Default: true, or false for a proxy."),
         optional_field<ClientTime, &ViaDocument::fails_over_after>("failsOverAfter",
                                                                    "The time until the address stops pointing to a lost region, including DNS "
                                                                    "caching. Default: 150s for a cluster in several regions."),
@@ -386,24 +397,27 @@ struct Table<ClientDocument> {
             "way", "How clients reach a leader: through a gateway, through any member, or directly. Default: depends on the product."),
         optional_field<Name, &ClientDocument::library>("library", "The client library, such as nats-go. Default: the usual library for the product."),
         optional_field<NamedValues<ClientTime>, &ClientDocument::options>(
-            "options", "The library's timers under their original names, such as {PingInterval: 20s}. Default: the library's defaults."),
+            "options",
+            "The timeouts of the client library, under the names that the library uses, "
+            "such as {PingInterval: 20s}. Default: the library's defaults."),
         optional_field<Object<ViaDocument>, &ClientDocument::via>("via", "The load balancer or proxy between clients and servers."),
         optional_field<Time<1'000'000, 3'600'000'000'000>, &ClientDocument::request_every>(
             "requestEvery", "For a library with a connection pool: the time between two requests on one connection. Default: 1s."),
         optional_field<Integer<-1, 1'000'000>, &ClientDocument::max_reconnects>(
             "maxReconnects",
-            "How often the client tries to reconnect to each server before it gives up permanently, or -1 for no "
-            "limit. It applies only to libraries that give up. Default: the library's default."),
-        optional_field<ClientTime, &ClientDocument::restart_after>(
-            "restartAfter",
-            "How long it takes to restart an application whose client gave up, counted from when the servers are back. Default: 15min."),
+            "How many times the client tries to reconnect to each server before it gives up permanently. -1 means no limit. "
+            "This key applies only to libraries that have such a limit. Default: the library's default."),
+        optional_field<ClientTime, &ClientDocument::restart_after>("restartAfter",
+                                                                   "How long it takes to restart an application whose client has stopped "
+                                                                   "reconnecting. The time starts when the servers are back. Default: 15min."),
         optional_field<KeepAliveText, &ClientDocument::keep_alive>(
             "keepAlive",
-            "How long clients stay connected to a dead, frozen or unreachable server. Give a duration or "
-            "{min, max}. This overrides the library's timers. Default: depends on the product."),
+            "How long a client needs to notice that its server is dead, frozen or unreachable, and to drop the "
+            "connection. Give one duration, or {min, max} if the time varies between clients. This key "
+            "overrides the timeouts of the client library. Default: depends on the product."),
         optional_field<LifetimeText, &ClientDocument::token_lifetime>(
             "tokenLifetime",
-            "How long a token from the identity provider is valid, or 'off' if commands need no token. Default: 300s, as in Keycloak."),
+            "How long an access token from the identity provider is valid. Use 'off' if requests need no token. Default: 300s, as in Keycloak."),
     };
     return all;
   }
@@ -478,18 +492,18 @@ struct Table<ComponentDocument> {
         optional_field<Name, &ComponentDocument::kind>("kind",
                                                        "The product that provides the component, such as elasticsearch, opensearch or postgresql. "
                                                        "For the secondary storage, it determines how fast records are ingested."),
-        optional_field<Integer<1, 1000>, &ComponentDocument::replicas>("replicas",
-                                                                       "The number of processes. Default: the number in the service catalogue."),
-        optional_field<Name, &ComponentDocument::node_pool>("nodePool", "The node pool of the processes. Default: the brokers' pool."),
+        optional_field<Integer<1, 1000>, &ComponentDocument::replicas>(
+            "replicas", "The number of replicas (pods or processes) of the component. Default: the number in the service catalogue."),
+        optional_field<Name, &ComponentDocument::node_pool>("nodePool", "The node pool in which the component runs. Default: the brokers' pool."),
         optional_field<Enum<ComponentRuns>, &ComponentDocument::runs>(
             "runs",
             "Where the component runs: inside the brokers, in its own processes, as an external "
             "service, or in the management cluster. Default: as in the service catalogue."),
         optional_field<Object<ResourcesDocument>, &ComponentDocument::resources>(
             "resources",
-            "The resource requests of each process. For the secondary storage, this also sets the CPU "
-            "that it may use. By default, the storage uses whole machines if its node pool has no "
-            "brokers. Otherwise its size is assumed to be proportional to the brokers."),
+            "The resource requests of each process. For the secondary storage, this also sets the CPU that it may "
+            "use. By default, the storage uses whole machines if its node pool has no brokers. Otherwise, its CPU "
+            "is assumed to grow in proportion to the number and size of the brokers."),
         optional_field<Rate, &ComponentDocument::capacity>("capacity",
                                                            "Only for the secondary storage: the number of records that it can ingest, "
                                                            "such as 12000/s. Default: computed from its CPU and disks."),
@@ -498,8 +512,8 @@ struct Table<ComponentDocument> {
         optional_field<Flag, &ComponentDocument::inbound>("inbound", "Only for Connectors: whether inbound connectors run. Default: true."),
         optional_field<Object<WriterDocument>, &ComponentDocument::writer>(
             "writer",
-            "Only for an external service: where it accepts writes, and how it fails over. In a "
-            "multi-region cluster, a database has a writer even without this key."),
+            "Only for an external service: where its primary server (the writer) runs, and how it fails over. In a "
+            "multi-region cluster, a relational database is assumed to have a single writer even if you omit this key."),
     };
     return all;
   }
@@ -524,19 +538,19 @@ struct Components {
   using Value = std::vector<ComponentDocument>;
   static constexpr std::pair<const char*, const char*> all[]{
       {"secondaryStorage", "The database that brokers export to, such as Elasticsearch."},
-      {"optimize", "Optimize, which shows reports."},
-      {"connectors", "Connectors, which call other systems and are called by them."},
-      {"operate", "Operate, which shows process instances."},
-      {"tasklist", "Tasklist, for work on user tasks."},
-      {"identity", "The administration of users and their rights."},
-      {"gateway", "The gateways that accept requests of clients."},
-      {"console", "Console, for the management of clusters."},
-      {"webModeler", "Web Modeler, in which processes are designed."},
+      {"optimize", "Optimize, the reporting tool."},
+      {"connectors", "The Connectors runtime, which calls external systems and receives calls from them."},
+      {"operate", "Operate, the web UI for monitoring process instances."},
+      {"tasklist", "Tasklist, the web UI in which people complete user tasks."},
+      {"identity", "Identity, which manages users and their permissions."},
+      {"gateway", "The gateways, which accept client requests and forward them to the brokers."},
+      {"console", "Console, the web UI for managing clusters."},
+      {"webModeler", "Web Modeler, the web UI for designing processes."},
       {"identityProvider", "The identity provider that checks logins."},
       {"database", "The database of the identity provider."},
       {"importer", "The process that imports exported records for Operate and Tasklist."},
       {"optimizeImporter", "The process that imports exported records for Optimize."},
-      {"managementIdentity", "Management Identity, for logins to Console, Web Modeler and Optimize."},
+      {"managementIdentity", "Management Identity, which handles logins to Console, Web Modeler and Optimize."},
       {"managementProvider", "The identity provider of the management cluster."},
       {"managementDatabase", "The database of the management cluster."},
   };
@@ -566,7 +580,7 @@ struct Table<SelfHealingDocument> {
   static Fields<SelfHealingDocument> fields() {
     static constexpr Field<SelfHealingDocument> all[]{
         optional_field<HealingTime, &SelfHealingDocument::after>(
-            "after", "How long a broker must be down before the product acts. Default: from the profile."),
+            "after", "How long a broker must be down before the product removes it or recreates its replicas. Default: from the profile."),
         optional_field<Integer<1, 15>, &SelfHealingDocument::least_voters>(
             "minQuorum", "The product never reduces the number of voters below this value. Default: from the profile."),
     };
@@ -576,49 +590,54 @@ struct Table<SelfHealingDocument> {
 
 Fields<ClusterDocument> Table<ClusterDocument>::fields() {
   static constexpr Field<ClusterDocument> all[]{
-      required<Name, &ClusterDocument::profile>("profile",
-                                                "The product and version, such as zeebe-8.9 or etcd-3.5. The profile sets the timers, the "
-                                                "rules and the cost of a command. 'nines list profiles' shows all profiles."),
+      required<Name, &ClusterDocument::profile>(
+          "profile",
+          "The product and version, such as zeebe-8.9 or etcd-3.5. The profile contains the product's default timeouts, its variant "
+          "of the protocol, and the resources that one request uses. 'nines list profiles' shows all profiles."),
       optional_field<List<Sited<Name>, 1, Single::allowed>, &ClusterDocument::node_pool>(
-          "nodePool", "The node pool or pools of the brokers. Default: the only pool of the scenario."),
+          "nodePool", "The node pool or pools of the brokers. Default: the scenario's node pool, if it has only one."),
       required<Integer<1, 2000>, &ClusterDocument::brokers>("brokers", "The number of brokers, also called members, servers or nodes."),
-      field<Integer<1, 20'000>, &ClusterDocument::partitions>("partitions", "1", "one Raft group, as in etcd",
-                                                              "The number of Raft groups: partitions, streams or quorum queues."),
+      field<Integer<1, 20'000>, &ClusterDocument::partitions>(
+          "partitions", "1", "one Raft group, as in etcd",
+          "The number of Raft groups. Depending on the product, they are called partitions, streams or quorum queues."),
       required<Integer<1, 15>, &ClusterDocument::replication>("replication",
                                                               "The replication factor, which is the number of voting replicas of each partition."),
-      optional_field<Integer<0, 14>, &ClusterDocument::learners>("learners",
-                                                                 "The number of additional non-voting replicas of each partition, also called "
-                                                                 "observers. Their brokers are included in 'brokers'. Default: 0."),
+      optional_field<Integer<0, 14>, &ClusterDocument::learners>(
+          "learners",
+          "The number of additional non-voting replicas of each partition, also called observers. "
+          "The number in 'brokers' includes the brokers that host them. Default: 0."),
       optional_field<Enum<Promotion>, &ClusterDocument::promotion>(
           "promotion",
           "Who promotes a learner when a voting broker stays down. With 'by-hand', operators do it. With "
           "'redundancy-zones', the product does it, so that each zone has a voter. Default: from the profile."),
       optional_field<Integer<0, 7>, &ClusterDocument::witnesses>(
           "witness",
-          "The number of voting brokers that never become the leader. The brokers on the smallest "
-          "machines are chosen first, then those in the smallest site. Default: 0."),
+          "The number of voting brokers that never become the leader. The brokers on the smallest machines become the "
+          "witnesses. If the machines are equal, the brokers in the smallest site are chosen. Default: 0."),
       optional_field<OrOff<Object<SelfHealingDocument>>, &ClusterDocument::self_healing>(
           "selfHealing",
           "Whether the product automatically removes a broker that stays down, or recreates its "
           "replicas elsewhere. Write '{}' to turn this on. Default: from the profile."),
       field<Enum<Spread>, &ClusterDocument::spread>(
           "spread", "zone", "Camunda's reference architecture: three zones",
-          "How brokers are spread over zones and nodes. With 'zone', consecutively numbered brokers run in different zones, "
-          "which requires pinning them on Kubernetes. With 'scheduler', each zone gets the same number of brokers in any "
-          "order, as with a topology spread constraint. The results then describe the median layout. With 'node', brokers run "
-          "on different nodes, which may share a zone. With 'none', all brokers run on one node."),
+          "How brokers are spread over zones and nodes. With 'zone', consecutively numbered brokers run in different zones, which requires "
+          "pinning them on Kubernetes. With 'scheduler', each zone gets the same number of brokers in any order, as with a topology spread "
+          "constraint. Some of these orders survive zone failures better than others, and the results describe the median one. With 'node', "
+          "brokers run on different nodes, which may share a zone. With 'none', all brokers run on one node."),
       optional_field<PlacementText, &ClusterDocument::placement>(
           "placement",
           "How replicas are assigned to brokers. 'round-robin' uses consecutively numbered brokers. This is what Camunda "
           "does. 'across-zones' places replicas as far apart as possible, like rack awareness. 'random' picks any brokers, "
           "as RabbitMQ does, and the results describe one such placement. Default: from the profile."),
-      field<LoadText, &ClusterDocument::load>("load", "none", "no load was given",
-                                              "What clients do: start process instances, append entries to the log, or nothing."),
-      field<Bytes, &ClusterDocument::state>(
-          "state", "1GiB", "assumption; Camunda recommends at most this much payload per partition (sizing-your-environment)",
-          "The size of the state of one partition. A broker opens the state at each start, and has to fetch it again after a long outage."),
-      optional_field<Object<StartDocument>, &ClusterDocument::start>("start",
-                                                                     "How long a broker takes to start, and how much time its probe allows."),
+      field<LoadText, &ClusterDocument::load>(
+          "load", "none", "no load was given",
+          "The load that clients put on the cluster, as a rate of process instances, log entries or bytes. With 'none', the cluster is idle."),
+      field<Bytes, &ClusterDocument::state>("state", "1GiB",
+                                            "assumption; Camunda recommends at most this much payload per partition (sizing-your-environment)",
+                                            "The size of one partition's state, which is the data in its snapshot. A broker loads the state "
+                                            "whenever it starts. After a long outage, it has to copy the state from the leader."),
+      optional_field<Object<StartDocument>, &ClusterDocument::start>(
+          "start", "How long a broker takes to start, and how long its Kubernetes probes wait for it."),
       optional_field<Enum<Unseal>, &ClusterDocument::unseal>(
           "unseal",
           "Who unseals a server that starts sealed, as Vault does. With 'by-hand', operators enter their keys during the "
@@ -628,25 +647,32 @@ Fields<ClusterDocument> Table<ClusterDocument>::fields() {
                                                               "network traffic and its cost. Its CPU time is not modelled."),
       optional_field<Real<1000, 100'000>, &ClusterDocument::compression_ratio>(
           "compressionRatio", "The uncompressed size of the log divided by its compressed size. Default: 3 for gzip and 2 for snappy (assumption)."),
-      optional_field<Object<ClientDocument>, &ClusterDocument::client>("client", "The behaviour of clients."),
-      optional_field<Object<RaftDocument>, &ClusterDocument::raft>("raft", "Timers and rules of Raft that differ from the profile."),
+      optional_field<Object<ClientDocument>, &ClusterDocument::client>("client", "How clients send requests, and how they react to failures."),
+      optional_field<Object<RaftDocument>, &ClusterDocument::raft>("raft", "Overrides for the Raft timeouts and protocol options in the profile."),
       optional_field<Object<InSyncDocument>, &ClusterDocument::in_sync>(
-          "inSync", "Only for Kafka: the rules of in-sync replicas that differ from the profile. 'raft' then describes the controllers."),
-      optional_field<Object<ControllersDocument>, &ClusterDocument::controllers>("controllers", "Only for Kafka: its KRaft controllers."),
+          "inSync",
+          "Only for Kafka: overrides for the replication settings in the profile, such as "
+          "min.insync.replicas. In a Kafka cluster, 'raft' applies only to the controllers."),
+      optional_field<Object<ControllersDocument>, &ClusterDocument::controllers>(
+          "controllers", "Only for Kafka: the number of KRaft controllers, and where they run."),
       optional_field<List<Object<TopicDocument>>, &ClusterDocument::topics>(
           "topics",
-          "Only for Kafka: topics with their own settings. If 'partitions' is higher than the total "
-          "of these topics, the remaining partitions use the cluster's settings."),
-      optional_field<Object<ServiceDocument>, &ClusterDocument::service>("service", "The costs of one log entry that differ from the profile."),
-      optional_field<Object<ResourcesDocument>, &ClusterDocument::resources>("resources", "The resources that each broker may use."),
-      optional_field<Object<FootprintDocument>, &ClusterDocument::footprint>("footprint", "Rules on disks and memory that differ from the profile."),
+          "Only for Kafka: topics with their own settings. If 'partitions' is higher than the number of "
+          "partitions in these topics, the remaining partitions use the cluster's settings."),
+      optional_field<Object<ServiceDocument>, &ClusterDocument::service>(
+          "service", "Overrides for the profile's estimates of the CPU time that each log entry needs."),
+      optional_field<Object<ResourcesDocument>, &ClusterDocument::resources>("resources", "The CPU and memory limits and requests of each broker."),
+      optional_field<Object<FootprintDocument>, &ClusterDocument::footprint>("footprint",
+                                                                             "Overrides for the disk and memory requirements in the profile."),
       optional_field<Object<HistoryDocument>, &ClusterDocument::history>(
           "history",
-          "How much history the secondary storage keeps. This determines the size of its disks and "
-          "backups, and the duration of a restore. Default: the size is unknown."),
-      optional_field<Object<FlowDocument>, &ClusterDocument::flow>("flowControl", "Limits of requests and writes that differ from the profile."),
-      optional_field<Components, &ClusterDocument::components>(
-          "components", "The services besides the brokers, such as the secondary storage. Default: the results cover only the brokers."),
+          "How much process history is kept in the secondary storage, such as Elasticsearch. This determines the size of its disks "
+          "and backups, and the duration of a restore. Default: the size of the history is treated as unknown."),
+      optional_field<Object<FlowDocument>, &ClusterDocument::flow>(
+          "flowControl", "Overrides for the profile's back pressure settings, which limit concurrent requests and the write rate."),
+      optional_field<Components, &ClusterDocument::components>("components",
+                                                               "The supporting services that run alongside the brokers, such as gateways and the "
+                                                               "secondary storage. Default: the results cover only the brokers."),
   };
   return all;
 }
@@ -655,11 +681,13 @@ Fields<ManagementDocument> Table<ManagementDocument>::fields() {
   static constexpr Field<ManagementDocument> all[]{
       required<Name, &ManagementDocument::node_pool>("nodePool", "The node pool of the management cluster."),
       required<List<Sited<Name>, 1>, &ManagementDocument::manages>(
-          "manages", "The names of the clusters that it manages. A single 'cluster:' is called 'cluster'."),
-      optional_field<Components, &ManagementDocument::components>("components", "Components that differ from the service catalogue."),
+          "manages",
+          "The names of the clusters that it manages. If the scenario has only one cluster, under the key 'cluster', its name is 'cluster'."),
+      optional_field<Components, &ManagementDocument::components>("components", "Overrides for the management components in the service catalogue."),
       field<Choice<Identities>, &ManagementDocument::identity>(
           "identity", "bundled", "Camunda Helm chart 8.9",
-          "Who checks logins: the identity provider that Camunda installs, an external one, or nobody."),
+          "Which identity provider checks logins. With 'bundled', it is the one that Camunda installs. With "
+          "'external', it is an external service. With 'none', logins are not checked."),
   };
   return all;
 }

@@ -45,7 +45,7 @@ struct Table<PoolCostsDocument> {
   static Fields<PoolCostsDocument> fields() {
     using D = PoolCostsDocument;
     static constexpr Field<D> all[]{
-        required<Enum<cost::Purchase>, &D::purchase>("purchase", "How the machines of this pool are bought."),
+        required<Enum<cost::Purchase>, &D::purchase>("purchase", "The purchase option for the machines of this pool."),
     };
     return all;
   }
@@ -72,8 +72,8 @@ struct Table<SecondaryStorageDocument> {
   static Fields<SecondaryStorageDocument> fields() {
     using D = SecondaryStorageDocument;
     static constexpr Field<D> all[]{
-        optional_field<Integer<1, 1000>, &D::nodes>("nodes",
-                                                    "The number of nodes in each region. Default: the replicas of the component secondaryStorage."),
+        optional_field<Integer<1, 1000>, &D::nodes>(
+            "nodes", "The number of nodes in each region. Default: the number of replicas of the component secondaryStorage."),
         optional_field<Name, &D::type>(
             "type", "The machine type, if each node has a machine of its own. Default: the nodes run on the machines of the brokers."),
         required<Object<PricedDiskDocument>, &D::disk>("disk", "The disk of each node. Its type and size determine the price."),
@@ -92,10 +92,11 @@ struct Table<BackupsDocument> {
     static constexpr Field<D> all[]{
         optional_field<Bytes, &D::size>(
             "size", "The size of one backup of all clusters. Default: operations.backup.size, or a size computed from the state and the load."),
-        field<Integer<1, 10'000>, &D::kept>("kept", "1", "only the last one is billed",
+        field<Integer<1, 10'000>, &D::kept>("kept", "1", "only the latest backup is billed",
                                             "The number of backups that are kept. If you set it, a mistake can be undone only "
                                             "if the oldest backup predates it. See operations.backup.noticed."),
-        field<Real<0, 1'000'000'000'000>, &D::requests>("requests", "0", "a few cents at most", "The number of objects written per month."),
+        field<Real<0, 1'000'000'000'000>, &D::requests>("requests", "0", "these requests cost a few cents at most",
+                                                        "The number of objects written per month."),
     };
     return all;
   }
@@ -124,19 +125,19 @@ struct Table<TrafficDocument> {
     using D = TrafficDocument;
     static constexpr Field<D> all[]{
         optional_field<ByteRate, &D::log>("log",
-                                          "The traffic to each follower, for all clusters together and after any compression. Default: what the "
-                                          "load writes to the log, divided by the compression ratio."),
+                                          "The traffic to each follower, for all clusters together and after any compression. Default: the "
+                                          "rate at which the load writes to the log, divided by the compression ratio."),
         optional_field<ByteRate, &D::clients>(
             "clients",
             "The traffic between clients and gateways within a region. Default: the same as 'log' if 'log' is given or the "
             "load is in appends. Otherwise it is 4.5KiB plus the payload for each process start and each task."),
         optional_field<ByteRate, &D::exporter>(
             "exporter", "The traffic to the secondary storage. Default: the uncompressed log if there is a secondary storage, otherwise none."),
-        field<ByteRate, &D::snapshots>("snapshots", "0B/s", "followers rarely need one", "The snapshots that leaders send to each follower."),
+        field<ByteRate, &D::snapshots>("snapshots", "0B/s", "followers rarely need a snapshot", "The snapshots that leaders send to each follower."),
         field<ByteRate, &D::internet>("internet", "0B/s", "no such traffic is assumed", "The traffic from the first region to the internet."),
-        field<Fraction, &D::mean_load>(
-            "meanLoad", "100%", "the load is constant",
-            "The average load over a month, as a percentage of the clusters' load. It scales the traffic that is computed from the load."),
+        field<Fraction, &D::mean_load>("meanLoad", "100%", "the load is constant",
+                                       "The average load over a month, as a percentage of the load that the scenario "
+                                       "specifies. It scales the traffic that is computed from the load."),
     };
     return all;
   }
@@ -176,7 +177,7 @@ const char* Table<CostsDocument>::name() { return "costs"; }
 Fields<CostsDocument> Table<CostsDocument>::fields() {
   using D = CostsDocument;
   static constexpr Field<D> all[]{
-      field<Enum<cost::Purchase>, &D::purchase>("purchase", "on-demand", "needs no commitment", "How machines are bought."),
+      field<Enum<cost::Purchase>, &D::purchase>("purchase", "on-demand", "needs no commitment", "The purchase option for the machines."),
       optional_field<Currency, &D::currency>("currency", "The currency of the bill. Default: from the price catalogue."),
       optional_field<Named<Object<ExchangeDocument>>, &D::exchange>(
           "exchange", "Exchange rates into the currency of the bill, by currency. Default: the rates of the price catalogue."),
@@ -186,15 +187,16 @@ Fields<CostsDocument> Table<CostsDocument>::fields() {
                                       "Whether the bill contains one managed control plane for each region. It applies only if 'operations.platform' "
                                       "is kubernetes and the provider sells one."),
       optional_field<Named<Object<PoolCostsDocument>>, &D::pools>("pools", "Settings for the machines of individual node pools, by pool name."),
-      optional_field<Named<Object<OwnDiskPriceDocument>>, &D::disks>("disks", "Your own prices of disks, by disk type."),
+      optional_field<Named<Object<OwnDiskPriceDocument>>, &D::disks>("disks", "Your own disk prices, by disk type."),
       optional_field<Named<CountText>, &D::services>(
           "services",
           "The quantity of each additional service, by its name in the price catalogue, such as 'nat-gateway: 3'. For a "
           "service that is priced per GB, GiB or thousand, give the number of these units per month."),
-      optional_field<Named<Object<OwnServicePriceDocument>>, &D::service_prices>("servicePrices",
-                                                                                 "Your own prices of the services under 'services', by their name."),
+      optional_field<Named<Object<OwnServicePriceDocument>>, &D::service_prices>(
+          "servicePrices", "Your own prices for the services listed under 'services', by service name."),
       optional_field<Object<SecondaryStorageDocument>, &D::secondary_storage>("secondaryStorage", "The machines and disks of the secondary storage."),
-      optional_field<Object<BackupsDocument>, &D::backups>("backups", "The backups in object storage."),
+      optional_field<Object<BackupsDocument>, &D::backups>("backups",
+                                                           "The size and number of the backups, which determine the cost of object storage."),
       optional_field<MoneyPerMonthOrYear, &D::licence>("licence", "The price of the licence."),
       optional_field<OrOff<Object<StaffDocument>>, &D::staff>(
           "staff", "The cost of staff. Write '{}' to get an estimate. Default: staff is not included in the cost."),
@@ -202,7 +204,8 @@ Fields<CostsDocument> Table<CostsDocument>::fields() {
           "interconnect", "peering", "Camunda's reference architecture for two regions",
           "How the networks of the regions are connected. With 'transit-gateway', each region has a gateway that is "
           "peered with all others. Its attachments and the traffic that it processes cost extra."),
-      field<Object<TrafficDocument>, &D::traffic>("traffic", "{}", "", "Traffic on the bill, if it differs from what the load causes."),
+      field<Object<TrafficDocument>, &D::traffic>(
+          "traffic", "{}", "", "Overrides for the network traffic on the bill. By default, the traffic is calculated from the load."),
   };
   return all;
 }

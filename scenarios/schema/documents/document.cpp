@@ -61,10 +61,11 @@ struct Table<CatalogsDocument> {
   static const char* name() { return "catalogs"; }
   static Fields<CatalogsDocument> fields() {
     static constexpr Field<CatalogsDocument> all[]{
-        field<CatalogText, &CatalogsDocument::prices>("prices", "none", "nothing is priced unless it is asked for", "The price catalogue, or 'none'."),
+        field<CatalogText, &CatalogsDocument::prices>("prices", "none", "costs are calculated only if you choose a price catalogue",
+                                                      "The price catalogue, or 'none'."),
         field<CatalogText, &CatalogsDocument::distances>("distances", "aws", "the provider with the most published round-trip times",
                                                          "The catalogue of round-trip times between regions and zones."),
-        field<CatalogText, &CatalogsDocument::faults>("faults", "public-cloud", "most clusters run in one",
+        field<CatalogText, &CatalogsDocument::faults>("faults", "public-cloud", "most clusters run in a public cloud",
                                                       "The catalogue of failure modes, or 'none'."),
         optional_field<List<CatalogFileText, 0, Single::allowed>, &CatalogsDocument::files>(
             "files", "Your own catalogues of machines, disks, profiles and services."),
@@ -78,14 +79,16 @@ struct Table<SimulationDocument> {
   static const char* name() { return "simulation"; }
   static Fields<SimulationDocument> fields() {
     static constexpr Field<SimulationDocument> all[]{
-        field<Real<1, 200'000>, &SimulationDocument::years>("years", "1", "availability is given per year",
-                                                            "The simulated time of one replication, in years."),
+        field<Real<1, 200'000>, &SimulationDocument::years>(
+            "years", "1", "availability is given per year",
+            "The number of years that one replication simulates. A replication is one independent repetition of the simulation."),
         field<Integer<1, 10'000'000>, &SimulationDocument::replications>(
-            "replications", "1000", "a fault that happens once in 10 years then occurs about 100 times", "The number of independent replications."),
+            "replications", "1000", "a fault that happens once in 10 years then occurs about 100 times",
+            "How many times the simulation is repeated, each time with different random faults."),
         field<Enum<Fidelity>, &SimulationDocument::fidelity>(
             "fidelity", "sleep", "same results as full, in less time",
             "'sleep' skips the time in which nothing changes in a Raft group. 'full' simulates every heartbeat. Both give the same results."),
-        field<Seed, &SimulationDocument::seed>("seed", "1", "any number will do",
+        field<Seed, &SimulationDocument::seed>("seed", "1", "an arbitrary choice",
                                                "The seed of all random numbers. The same seed gives the same result."),
     };
     return all;
@@ -99,24 +102,28 @@ struct Table<Document> {
     static constexpr Field<Document> all[]{
         required<Constant<ApiVersion>, &Document::api_version>("apiVersion", "The version of the file format."),
         required<Constant<KindScenario>, &Document::kind>("kind", "The kind of the file."),
-        required<Object<MetadataDocument>, &Document::metadata>("metadata", "Name and question."),
+        required<Object<MetadataDocument>, &Document::metadata>("metadata",
+                                                                "A name for the output and, optionally, the question that this file answers."),
         field<Object<CatalogsDocument>, &Document::catalogs>("catalogs", "{}", "", "The catalogues of prices, distances and failure modes."),
         required<Object<TopologyDocument>, &Document::topology>("topology", "The regions, zones and machines."),
-        optional_field<Object<ClusterDocument>, &Document::cluster>("cluster", "The cluster. Give either cluster or clusters."),
-        optional_field<Named<Object<ClusterDocument>>, &Document::clusters>("clusters", "Several clusters, by name."),
-        optional_field<Object<ManagementDocument>, &Document::management>("management", "The management cluster."),
+        optional_field<Object<ClusterDocument>, &Document::cluster>("cluster", "The cluster to evaluate. Set either 'cluster' or 'clusters'."),
+        optional_field<Named<Object<ClusterDocument>>, &Document::clusters>("clusters", "Several clusters, each under its own name."),
+        optional_field<Object<ManagementDocument>, &Document::management>(
+            "management", "The cluster that runs the management tools, such as Console and Web Modeler."),
         optional_field<Object<OperationsDocument>, &Document::operations>("operations",
                                                                           "On-call hours, the platform, backups and failover procedures."),
         field<Object<CostsDocument>, &Document::costs>("costs", "{}", "", "Cost items that cannot be derived from the rest of the scenario."),
-        optional_field<FaultsText, &Document::faults>("faults", "Changes to the catalogue of failure modes, by name."),
+        optional_field<FaultsText, &Document::faults>("faults", "Failure modes that you add, change or switch off, each under its name."),
         optional_field<List<ScriptText>, &Document::script>("script", "Faults and membership changes that occur in every run at given times."),
-        field<Object<SimulationDocument>, &Document::simulation>("simulation", "{}", "", "How much is simulated."),
+        field<Object<SimulationDocument>, &Document::simulation>("simulation", "{}", "",
+                                                                 "The length of the simulation, the number of repetitions and the random seed."),
         optional_field<Named<IncidentText>, &Document::incidents>("incidents", "Incidents for 'nines incident', by name."),
-        optional_field<List<Sited<Text>, 1, Single::allowed>, &Document::expect>("expect",
-                                                                                 "What the design must achieve, such as 'uptime.all >= 99.95%'."),
+        optional_field<List<Sited<Text>, 1, Single::allowed>, &Document::expect>(
+            "expect", "The targets that the design must meet, such as 'uptime.all >= 99.95%'."),
         optional_field<Object<SweepDocument>, &Document::sweep>("sweep", "The values that 'nines sweep' varies."),
         optional_field<List<Sited<Text>, 0>, &Document::unread>(
-            "unread", "The names of settings that the import did not read, but that may matter. The verdict lists them."),
+            "unread",
+            "Settings in your deployment files that the import did not read, although they may affect the results. The verdict lists them."),
     };
     return all;
   }

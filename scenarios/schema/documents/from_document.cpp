@@ -62,7 +62,7 @@ struct Table<FromDocument> {
             "from", "The files that describe the deployment, relative to the scenario. Later files override earlier ones."),
         optional_field<List<Sited<Name>, 1, Single::allowed>, &D::regions>("region", "The name of the region, or of each region."),
         optional_field<Name, &D::machine>("machine", "The machine type of the brokers' nodes."),
-        optional_field<RateOrLoad, &D::load>("load", "The load. Default: 10/s, with a warning."),
+        optional_field<RateOrLoad, &D::load>("load", "The load that clients put on the cluster. Default: 10/s, with a warning."),
         optional_field<Integer<1, 26>, &D::zones>("zones", "The number of zones in each region. Default: 3."),
         optional_field<Integer<1, 10'000>, &D::nodes>("nodes",
                                                       "The number of nodes for brokers, in all zones together. Default: two for each broker."),

@@ -11,26 +11,27 @@ struct Words<workload::Load::Kind> {
 Fields<ScriptDocument> Table<ScriptDocument>::fields() {
   static constexpr Field<ScriptDocument> all[]{
       required<AnyTime, &ScriptDocument::at>("at", "When the fault begins, counted from the start of the run."),
-      optional_field<Name, &ScriptDocument::fault>("fault",
-                                                   "A failure mode, or an effect: stop, planned-stop, pause, cut, cut-out, cut-one-way, "
-                                                   "cut-clients, export-stop, slow-disk, slow-cpu. Incidents also support full-disk."),
+      optional_field<Name, &ScriptDocument::fault>(
+          "fault",
+          "The fault to inject. Name a failure mode, or one of the effects stop, planned-stop, pause, cut, cut-out, "
+          "cut-one-way, cut-clients, export-stop, slow-disk or slow-cpu. Incidents also support full-disk."),
       optional_field<Enum<world::MemberStep::What>, &ScriptDocument::step>(
           "do",
-          "A membership change that operators make. Use it instead of 'fault'. 'on' names the "
-          "broker. For 'scale', it names the cluster if there are several."),
+          "A membership change that operators make. Use it instead of 'fault'. 'on' names the broker. "
+          "For 'scale', 'on' instead names the cluster, if the scenario has several."),
       optional_field<Integer<1, 2000>, &ScriptDocument::brokers>("brokers", "Only for 'do: scale': the number of brokers afterwards."),
       optional_field<Flag, &ScriptDocument::moves_partitions>(
           "movePartitions", "Only for 'do: scale': if false, the removed brokers are simply stopped, as when a StatefulSet shrinks. Default: true."),
       optional_field<List<Sited<PlaceName>, 1, Single::allowed>, &ScriptDocument::on>(
           "on",
-          "What the fault hits. This can be a broker such as 'broker-0' ('orders/0' if there are several clusters), a node such as "
-          "'pool-0', a zone or a region. Give two places for the link between them, or 'backbone' for all links between regions. An "
-          "incident can also stop a component ('gateway'), one of its processes ('gateway/0'), or its processes in one region "
-          "('secondaryStorage/eu-west-2'). It can also cut a link such as [gateway/0, broker-1]. In an incident, 'leader' is the "
-          "current leader of the first partition, and 'follower' is one of its followers. If the failure mode hits a node, zone or "
-          "region, 'leader' means the one that the leader runs in. 'leader/node', 'leader/zone' and 'leader/region' work with any "
-          "fault. A one-way link failure such as [leader, follower] drops the messages from the first to the second."),
-      optional_field<PositiveTime, &ScriptDocument::lasts>("for", "How long the fault lasts. Default: it is permanent."),
+          "What the fault hits. This can be a broker such as 'broker-0' ('orders/0' if there are several clusters), a node such as 'pool-0', "
+          "a zone or a region. Give two places for the link between them, or 'backbone' for all links between regions. An incident can also "
+          "stop a component ('gateway'), one of its processes ('gateway/0'), or its processes in one region ('secondaryStorage/eu-west-2'). "
+          "It can also cut a link such as [gateway/0, broker-1]. In an incident, 'leader' is the current leader of the first partition, and "
+          "'follower' is one of its followers. If the failure mode hits a node, zone or region, 'leader' means the node, zone or region in "
+          "which the leader runs. 'leader/node', 'leader/zone' and 'leader/region' work with any fault. A one-way link failure such as "
+          "[leader, follower] drops the messages from the first to the second."),
+      optional_field<PositiveTime, &ScriptDocument::lasts>("for", "How long the fault lasts. Default: the fault is permanent."),
       optional_field<PositiveTime, &ScriptDocument::extra_delay>(
           "extraDelay", "Overrides the failure mode's 'extraDelay'. For the effect slow-disk, the default is 100ms (assumption)."),
       optional_field<Fraction, &ScriptDocument::loss>(
@@ -64,7 +65,7 @@ struct Table<RateStepDocument> {
   static Fields<RateStepDocument> fields() {
     static constexpr Field<RateStepDocument> all[]{
         required<AnyTime, &RateStepDocument::from>("from", "When this rate begins, counted from the start of the incident."),
-        required<Rate, &RateStepDocument::rate>("rate", "The rate of commands to the whole cluster until the next step."),
+        required<Rate, &RateStepDocument::rate>("rate", "The rate of requests to the whole cluster until the next step begins."),
     };
     return all;
   }
@@ -76,12 +77,15 @@ struct Table<IncidentLoadDocument> {
   static Fields<IncidentLoadDocument> fields() {
     using D = IncidentLoadDocument;
     static constexpr Field<D> all[]{
-        optional_field<Rate, &D::rate>("rate", "A constant rate of commands, whether or not they succeed."),
-        optional_field<List<Object<RateStepDocument>, 1>, &D::steps>("steps", "Rates that change during the incident."),
+        optional_field<Rate, &D::rate>("rate", "A constant request rate. Clients keep sending at this rate even if their requests fail."),
+        optional_field<List<Object<RateStepDocument>, 1>, &D::steps>("steps", "A request rate that changes in steps during the incident."),
         optional_field<Text, &D::trace>(
-            "trace", "A CSV file of recorded commands. Its column 'at' holds their times in seconds from the start of the incident."),
-        optional_field<Integer<1, 1'000'000>, &D::closed>("closed", "A number of clients. Each sends its next command after the last one has ended."),
-        optional_field<AnyTime, &D::think>("think", "Only with closed: the mean pause of a client between two commands. Default: 0s."),
+            "trace",
+            "A CSV file of recorded requests. Its column 'at' contains the time of each request, in seconds from the start of the incident."),
+        optional_field<Integer<1, 1'000'000>, &D::closed>(
+            "closed",
+            "The number of clients in a closed-loop load. Each client sends its next request only after its previous request has finished."),
+        optional_field<AnyTime, &D::think>("think", "Only with closed: the mean time that a client pauses between two requests. Default: 0s."),
     };
     return all;
   }
@@ -95,7 +99,7 @@ struct Table<RetriesDocument> {
     constexpr const char* source = "Camunda's Java client, gateway-service-config.json";
     constexpr std::int64_t hour_ns = 3'600'000'000'000;
     static constexpr Field<D> all[]{
-        field<Integer<1, 10'000>, &D::attempts>("attempts", "5", source, "The maximum number of attempts per command, including the first one."),
+        field<Integer<1, 10'000>, &D::attempts>("attempts", "5", source, "The maximum number of attempts per request, including the first one."),
         field<Time<0, hour_ns>, &D::backoff>("backoff", "100ms", source, "The pause before the first retry. With 0s, clients retry at once."),
         field<Real<1000, 100'000>, &D::multiplier>("multiplier", "3", source, "The factor by which the pause grows after each retry."),
         field<Time<1, hour_ns>, &D::max_backoff>("maxBackoff", "5s", source, "The longest pause, before jitter."),
@@ -118,13 +122,12 @@ struct Table<IncidentClientsDocument> {
             "timeout", "How long a client waits for the response to one attempt. Default: the client timeout of the profile."),
         optional_field<Enum<workload::Routing>, &D::routing>(
             "routing",
-            "How commands are routed to partitions. With 'free', the gateway tries the next partition if "
-            "one has no leader or is too busy. With 'even', the key of a command determines its "
-            "partition. Default: 'free' for process instances, 'even' for appends."),
+            "How requests are routed to partitions. With 'free', the gateway tries the next partition if one has no leader or is too busy. With "
+            "'even', the key of a request determines its partition. Default: 'free' for process instances, 'even' for appends."),
         optional_field<Enum<workload::Load::Kind>, &D::spacing>(
-            "spacing", "How commands arrive: at random ('poisson') or at equal intervals ('spaced'). Default: poisson."),
+            "spacing", "Whether requests arrive at random ('poisson') or at equal intervals ('spaced'). Default: poisson."),
         optional_field<OrOff<Object<RetriesDocument>>, &D::retries>("retries",
-                                                                    "How clients retry a command after a rejection or an error. Write '{}' to use "
+                                                                    "How clients retry a request after a rejection or an error. Write '{}' to use "
                                                                     "the retry policy of Camunda's Java client. Default: off."),
     };
     return all;
@@ -134,13 +137,13 @@ struct Table<IncidentClientsDocument> {
 Fields<IncidentDocument> Table<IncidentDocument>::fields() {
   using D = IncidentDocument;
   static constexpr Field<D> all[]{
-      optional_field<Name, &D::cluster>("cluster", "The cluster whose commands are simulated. Default: the first one."),
+      optional_field<Name, &D::cluster>("cluster", "The cluster whose client requests are simulated. Default: the first cluster."),
       optional_field<Time<1'000'000'000, 604'800'000'000'000>, &D::length>(
-          "length", "The simulated time, at most a week. Default: 10min, or a third longer than the script if that is more."),
+          "length", "The simulated time, at most a week. Default: a third longer than the script, but at least 10min."),
       optional_field<Object<IncidentLoadDocument>, &D::load>(
           "load", "The load that clients send. Give one of 'rate', 'steps', 'trace' and 'closed'. Default: the load of the cluster."),
-      optional_field<Object<IncidentClientsDocument>, &D::clients>("clients", "The behaviour of clients."),
-      required<List<ScriptText, 1>, &D::script>("script", "What happens. A list of faults."),
+      optional_field<Object<IncidentClientsDocument>, &D::clients>("clients", "How clients send requests, and how they react to failures."),
+      required<List<ScriptText, 1>, &D::script>("script", "The faults and membership changes that make up the incident."),
   };
   return all;
 }

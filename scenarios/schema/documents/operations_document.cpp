@@ -53,27 +53,27 @@ struct Table<BackupDocument> {
         field<Flag, &D::continuous>("continuous", "false", "Camunda's default: camunda.data.primary-storage.backup.continuous",
                                     "Whether each backup contains the whole log since the previous one. The disks must then keep that "
                                     "log. This requires Camunda 8.9 or later, without Elasticsearch or OpenSearch."),
-        optional_field<Length, &D::takes>(
-            "takes",
-            "How long a backup takes. Data written during this time are not in the backup. Default: the time to copy the new history "
-            "and then the partitions, but at least 1min. Each broker is assumed to copy 100 MiB/s, or less on a slower disk."),
+        optional_field<Length, &D::takes>("takes",
+                                          "How long a backup takes. Data written during this time are not in the backup. Default: the time to "
+                                          "copy the process history added since the last backup, plus the time to copy the partitions, but at "
+                                          "least 1min. Each broker is assumed to copy 100 MiB/s, or less on a slower disk."),
         optional_field<Bytes, &D::size>(
             "size",
             "The size of one backup of a cluster. Default: costs.backups.size if it is given. Otherwise it is the cluster's "
             "state plus the log since the last snapshot (since the last backup, for continuous backups)."),
-        field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the data are lost",
+        field<LawText, &D::detection>("detection", "5min", "assumption: an alert fires, and operators confirm that the data is lost",
                                       "How long operators need to notice that a partition has lost its data."),
         field<LawText, &D::decision>("decision", "5min", "assumption",
                                      "How long operators need to decide to restore a backup. The clock starts when "
                                      "somebody is on duty according to 'operations.coverage'."),
-        field<Length, &D::noticed>(
-            "noticed", "16h", "assumption: a mistake made in the evening is noticed the next morning",
-            "How long operators need to notice a mistake that has destroyed data. Only a backup from before the mistake helps, "
-            "so costs.backups.kept must reach that far back. This time counts as lost data, not as downtime."),
-        optional_field<LawText, &D::download>(
-            "download",
-            "How long the brokers need to download the backup once all machines are running. If 'history' is given, it is restored "
-            "first. Default: 27 s plus 10.2 s per GiB on a broker (Zeebe chaos days, 2026-03-19), or more on a slow disk."),
+        field<Length, &D::noticed>("noticed", "16h", "assumption: a mistake made in the evening is noticed the next morning",
+                                   "How long operators need to notice a mistake that has destroyed data. They need a backup from "
+                                   "before the mistake, so the oldest backup (see costs.backups.kept) must be at least this old. "
+                                   "Writes during this time are lost, but the time does not count as downtime."),
+        optional_field<LawText, &D::download>("download",
+                                              "How long the brokers need to download the backup once all machines are running. If you set "
+                                              "cluster.history, the secondary storage is restored before this step. Default: 27 s plus 10.2 s "
+                                              "per GiB on a broker (Zeebe chaos days, 2026-03-19), or more on a slow disk."),
         optional_field<LawText, &D::start>("start",
                                            "How long the brokers need to replay the log in the backup and start. Default: 172 s "
                                            "plus 50.3 s per GiB on a broker (Zeebe chaos days, 2026-03-19)."),
@@ -91,7 +91,7 @@ struct Table<RegionFailoverDocument> {
   static Fields<RegionFailoverDocument> fields() {
     using D = RegionFailoverDocument;
     static constexpr Field<D> all[]{
-        field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the whole region is lost",
+        field<LawText, &D::detection>("detection", "5min", "assumption: an alert fires, and operators confirm that the whole region is lost",
                                       "How long operators need to confirm that a region is lost, counted from the loss of the quorum."),
         field<LawText, &D::decision>("decision", "7min",
                                      "assumption: together with the other steps, this gives the 15 minutes of Tier 2 in Camunda's resilience tiers",
@@ -105,7 +105,7 @@ struct Table<RegionFailoverDocument> {
                                      "How long it takes to reinstall the brokers, without data, once their region is "
                                      "back. The work happens during the hours of 'operations.coverage'."),
         field<LawText, &D::restore>(
-            "restore", "30min", "assumption: between 20 min and 2.5 h of Camunda's Tier 1 cold recovery, for a small storage",
+            "restore", "30min", "assumption: the storage is small, and Camunda gives 20 min to 2.5 h for a Tier 1 cold recovery",
             "How long it takes to restore the region's secondary storage from the other region. The region's brokers can rejoin "
             "only after that. If 'history' is given, the default is at least the time to restore the history."),
     };
@@ -124,23 +124,23 @@ struct Table<StandbyDocument> {
                                              "backup, as described under operations.backup. With 'warm', the machines are already running and "
                                              "hold the last backup. With 'hot', they replicate the cluster continuously."),
         field<Time<0, count_ns(year)>, &D::behind>(
-            "behind", "10s", "assumption: asynchronous copies",
+            "behind", "10s", "assumption: the standby replicates asynchronously",
             "Only for a hot standby: the replication lag. Data written during this time are lost in a failover."),
         field<LawText, &D::decision>("decision", "30min", "assumption: operators first wait to see whether the region comes back",
                                      "How long operators need to decide to fail over, counted from the loss of the region."),
         optional_field<Time<0, count_ns(year)>, &D::moves_after>(
             "movesAfter",
-            "Only for a hot standby: operators also fail over once a zone or region outage has stopped "
-            "the cluster for this long. Default: they wait for the outage to end."),
+            "Only for a hot standby: how long operators wait during a temporary zone or region outage "
+            "before they fail over. Default: operators wait until the outage ends."),
         optional_field<LawText, &D::machines>(
             "machines",
             "How long it takes to start machines in the other region. Camunda's resilience tiers give 20 min to 60 min for Tier "
             "1, or less than 10 min with reserved machines. Default: 40min for a cold standby, otherwise 0s."),
         optional_field<LawText, &D::storage>("storage",
                                              "How long it takes to restore the secondary storage in the other region, before the brokers are "
-                                             "restored. It applies only to clusters that export to one. Default: 30min for a cold standby "
-                                             "(assumption: Camunda's Tier 1 gives 20 min to 2.5 h for all data), otherwise 0s. It is also 0s if "
-                                             "'history' is given, because restoring a backup then includes this step."),
+                                             "restored. This step applies only to clusters with a secondary storage. Default: 30min for a cold "
+                                             "standby (assumption: Camunda's Tier 1 gives 20 min to 2.5 h for all data), otherwise 0s. It is also 0s "
+                                             "if 'history' is given, because restoring a backup then includes this step."),
         field<LawText, &D::reroute>("reroute", "2min", "assumption: a DNS record with a time to live of one minute",
                                     "The time until users are sent to the other region."),
     };
@@ -171,9 +171,9 @@ struct Table<UpgradesDocument> {
                                                   "What one step restarts: one broker, or all brokers of the cluster in one zone."),
         field<Enum<failure::Rollout::WaitFor>, &D::wait_for>(
             "waitFor", "ready", "Kubernetes documentation, StatefulSets: an updated pod must be running and ready before the next one is stopped",
-            "What the update waits for before its next step. With 'ready', the restarted brokers must pass "
-            "their readiness probes. With 'caught-up', all brokers must be running and their replicas must "
-            "count towards commits. With 'pause', it waits only for the pause."),
+            "What the update waits for before its next step. With 'ready', the restarted brokers must pass their "
+            "readiness probes. With 'caught-up', all brokers must be running and their replicas must count towards "
+            "commits. With 'pause', the update waits only for the time set in the key 'pause'."),
         field<Time<0, count_ns(24h)>, &D::pause>(
             "pause", "0s", "Kubernetes documentation, StatefulSets: minReadySeconds",
             "An additional wait between two steps. With 'waitFor: pause', it is counted from the previous stop."),
@@ -222,12 +222,12 @@ struct Table<LastReplicaDocument> {
   static Fields<LastReplicaDocument> fields() {
     using D = LastReplicaDocument;
     static constexpr Field<D> all[]{
-        field<LawText, &D::detection>("detection", "5min", "assumption: an alarm, and a check whether the disks are permanently lost",
+        field<LawText, &D::detection>("detection", "5min", "assumption: an alert fires, and operators confirm that the disks are permanently lost",
                                       "How long operators need to confirm that a majority of the replicas has lost its disks."),
         field<LawText, &D::decision>("decision", "30min", "assumption: somebody has to accept that the last writes may be lost",
                                      "How long operators need to decide to continue with the surviving replicas. The clock "
                                      "starts when somebody is on duty according to 'operations.coverage'."),
-        field<LawText, &D::force>("force", "10min", "assumption: a copy of the data, a changed configuration and a restart",
+        field<LawText, &D::force>("force", "10min", "assumption: operators copy the data, change the configuration and restart the brokers",
                                   "How long it takes to make the surviving replicas the only voters."),
     };
     return all;
@@ -248,9 +248,9 @@ struct Table<MemberReplacementDocument> {
     static constexpr Field<D> all[]{
         optional_field<Enum<ReplacedBy>, &D::by>(
             "by",
-            "Who replaces the member. With 'people', on-call staff do it during the hours of 'operations.coverage'. "
-            "With 'operator', software such as a Kubernetes operator does it at any time. With 'nobody', only the "
-            "steps of a script do it. Default: people, unless the product needs no manual step."),
+            "Who replaces the member. With 'people', on-call staff do it during the hours of 'operations.coverage'. With "
+            "'operator', software such as a Kubernetes operator does it at any time. With 'nobody', the member is replaced only "
+            "if a script contains that step. Default: people, unless the product needs no manual step."),
         optional_field<LawText, &D::takes>("takes",
                                            "How long it takes to remove the old member and add the new one, once its machine is "
                                            "back. Default: 30min for 'people' and 1min for 'operator' (assumption)."),
@@ -285,7 +285,9 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "The maximum number of unavailable brokers, as in a PodDisruptionBudget. Planned work waits if it would "
           "exceed this limit. Brokers that are down for any other reason count too. Default: no limit."),
       optional_field<Integer<1, 2000>, &OperationsDocument::budgets>(
-          "budgets", "How many disruption budgets add up to 'maxUnavailable', if each region or zone has its own. Default: 1."),
+          "budgets",
+          "The number of separate disruption budgets, if each region or zone has its own. 'maxUnavailable' is then the sum of "
+          "their limits. This key affects only the check of whether a node drain can break the quorum. Default: 1."),
       optional_field<Object<RequestsDocument>, &OperationsDocument::reserved>(
           "reserved",
           "The resources that each node reserves for the system and for system pods. On Kubernetes, the default "
@@ -294,39 +296,40 @@ Fields<OperationsDocument> Table<OperationsDocument>::fields() {
           "backup", "How often data are backed up, and how long a restore takes. Default: there are no backups."),
       optional_field<Object<StandbyDocument>, &OperationsDocument::standby>(
           "standby",
-          "How operators start the cluster in another region if its own region is lost permanently. Write '{}' to use all "
-          "defaults. Default: nothing is prepared, and the outage lasts as long as the failure mode 'site-loss'."),
-      optional_field<Name, &OperationsDocument::recovery_region>("recoveryRegion",
-                                                                 "The region or site that keeps the backups and the standby. A standby is billed at "
-                                                                 "its prices, with costs.services. Default: an unnamed region."),
+          "How operators start the cluster in another region if its own region is lost permanently. Write '{}' to use all defaults. "
+          "Default: there is no standby, and the duration of the failure mode 'site-loss' determines the length of the outage."),
+      optional_field<Name, &OperationsDocument::recovery_region>(
+          "recoveryRegion",
+          "The region or site that keeps the backups and the standby. The standby is billed at this region's prices, and "
+          "the services under costs.services are billed a second time for it. Default: an unnamed region."),
       optional_field<Text, &OperationsDocument::data_in>("dataIn",
-                                                         "Where data and backups must stay: eu, or a country such as germany. The metric "
-                                                         "'layout.regions_outside' counts the regions outside this area."),
+                                                         "The area in which data and backups must stay. Use eu, or a country such as germany. The "
+                                                         "metric 'layout.regions_outside' counts the regions outside this area."),
       optional_field<OrOff<Object<RegionFailoverDocument>>, &OperationsDocument::failover>(
           "failover",
           "How operators fail over when one of two regions is lost, and how they fail back. "
           "Write '{}' to use all defaults. Default: there is no failover."),
       optional_field<Object<LastReplicaDocument>, &OperationsDocument::last_replica>(
           "lastReplica",
-          "How operators force the surviving replicas to form a new cluster when a majority has lost its "
-          "disks. Write '{}' to use all defaults. Default: they improvise, which is assumed to take 3 h. "
-          "Zeebe and NATS refill empty brokers automatically, unless there is a backup."),
+          "How operators force the surviving replicas to form a new cluster when a majority has lost its disks. Write "
+          "'{}' to use all defaults. Default: operators improvise, which is assumed to take 3 h. In Zeebe and NATS, "
+          "the empty brokers instead rejoin automatically, unless the scenario has a backup."),
       optional_field<Object<MemberReplacementDocument>, &OperationsDocument::member_replacement>(
           "memberReplacement",
-          "Who replaces a member that has lost its disk while the others still have a quorum. The "
-          "same setting applies to rejoining a server that Vault has removed."),
+          "Who replaces a member that has lost its disk while the others still have a quorum. It "
+          "also determines who adds a server again after Vault has removed it."),
       optional_field<Object<UpgradesDocument>, &OperationsDocument::upgrades>(
           "upgrades",
           "How often and in which steps the brokers are upgraded. Default: the failure mode 'rolling-upgrade' stops each broker independently."),
       optional_field<Object<NodeReplacementDocument>, &OperationsDocument::node_replacement>(
           "nodeReplacement",
           "How a dead node is replaced if its volumes are bound to its zone. Write '{}' to use the defaults of "
-          "Kubernetes. Default: the replacement lasts as long as the failure mode 'node-replacement'."),
+          "Kubernetes. Default: the duration of the failure mode 'node-replacement' applies."),
       optional_field<MoneyPerHour, &OperationsDocument::downtime_cost>("downtimeCost", "What an hour of downtime costs the business."),
       optional_field<HoursText, &OperationsDocument::business_hours>(
           "businessHours",
-          "The hours in which 'downtimeCost' applies. Use a value as for 'coverage', or one such as "
-          "'Mon-Fri 8-18'. This affects only the annual cost. Default: around the clock."),
+          "The hours in which 'downtimeCost' applies. Use one of the values of 'coverage', or a schedule such "
+          "as 'Mon-Fri 8-18'. This affects only the annual cost. Default: around the clock."),
       optional_field<Flag, &OperationsDocument::maintenance_window>("maintenanceWindow",
                                                                     "Whether upgrades and patches happen in an agreed window in which downtime costs "
                                                                     "nothing. This affects only the annual cost. Default: false."),

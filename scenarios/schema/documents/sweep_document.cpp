@@ -40,13 +40,15 @@ struct Table<AxisDocument> {
   static Fields<AxisDocument> fields() {
     static constexpr Field<AxisDocument> all[]{
         inner_field<OneWord, &AxisDocument::range, &RangeDocument::from>("from", "", "", "The first value, such as 10/s."),
-        inner_field<OneWord, &AxisDocument::range, &RangeDocument::to>("to", "", "", "The last value. With step, no value lies beyond it."),
+        inner_field<OneWord, &AxisDocument::range, &RangeDocument::to>(
+            "to", "", "", "The last value. With 'step', the range ends at the last step that does not go beyond this value."),
         inner_field<OneWord, &AxisDocument::range, &RangeDocument::step>("step", "", "",
                                                                          "The difference between two values. Give either step or values."),
         inner_field<Integer<2, most_values>, &AxisDocument::range, &RangeDocument::values>("values", "", "",
                                                                                            "The number of values, including the first and the last."),
         inner_field<Enum<Spacing>, &AxisDocument::range, &RangeDocument::spacing>(
-            "spacing", "", "", "Only with values: equal differences (linear) or equal ratios (geometric). Default: linear."),
+            "spacing", "", "",
+            "Only with 'values': whether neighbouring values have equal differences ('linear') or equal ratios ('geometric'). Default: linear."),
         optional_field<Zip, &AxisDocument::zip>("zip", "Several paths that change together, each with its values. They form a single axis."),
         optional_field<List<Sited<OneWord>, 1>, &AxisDocument::labels>("labels", "Only with zip: a name for each of the combined values."),
     };
@@ -205,16 +207,16 @@ std::string ConditionText::schema(Definitions& definitions) { return Text::schem
 Fields<SweepDocument> Table<SweepDocument>::fields() {
   using D = SweepDocument;
   static constexpr Field<D> all[]{
-      required<Axes, &D::axes>("axes", "The paths that vary, and their values."),
+      required<Axes, &D::axes>("axes", "The settings that the sweep varies. Each key is the path of a setting, followed by the values to try."),
       optional_field<ConditionText, &D::where>(
           "where", "A condition that selects combinations of values, such as 'replication <= brokers'. Default: all combinations."),
-      field<Integer<1, 10'000>, &D::repeats>("repeats", "1", "", "How often each combination is simulated, each time with a different seed."),
+      field<Integer<1, 10'000>, &D::repeats>("repeats", "1", "", "How many times each combination is simulated, each time with a different seed."),
       field<Enum<Sweep::Method>, &D::method>(
           "method", "simulate", "works for every scenario",
           "How the designs are evaluated. 'simulate' simulates each one, and 'exact' computes each one analytically. "
           "'adaptive' computes all of them analytically, and then simulates those that are too close to call."),
       optional_field<List<Sited<Text>, 1, Single::allowed>, &D::expect>(
-          "expect", "What every combination must achieve, in addition to what the scenario expects."),
+          "expect", "The targets that every combination must meet, in addition to the scenario's own targets."),
   };
   return all;
 }

@@ -117,19 +117,22 @@ struct Table<DiskDocument> {
         field<Bytes, &DiskDocument::size>("size", "32Gi", "Camunda Helm chart 8.9 pvcSize",
                                           "The size of the disk. It determines the price and the space for the log and "
                                           "the state. For some disk types, it also determines the IOPS."),
-        optional_field<Integer<1, 1000>, &DiskDocument::volumes>(
-            "volumes", "How many volumes make up the disk. This only allows a disk to exceed the provider's limits for one volume. Default: 1."),
+        optional_field<Integer<1, 1000>, &DiskDocument::volumes>("volumes",
+                                                                 "The number of volumes that make up the disk. Its only effect is that the disk may "
+                                                                 "exceed the provider's limits for a single volume. Default: 1."),
         optional_field<Enum<failure::Holder>, &DiskDocument::lifetime>(
             "lifetime",
-            "How long the brokers' data survive. With 'container', they are lost at each restart. With 'pod', "
-            "they are lost at each update, drain or eviction, like an emptyDir. With 'node', they are lost when "
-            "the node is replaced. With 'volume', they outlive the node. Default: 'pod' for the disk type "
-            "memory. For other types, the failure mode node-replacement decides."),
+            "How long the brokers' data survive. With 'container', they are lost at each restart. With 'pod', they are lost "
+            "at each update, drain or eviction, like an emptyDir. With 'node', they are lost when the node is replaced. "
+            "With 'volume', they outlive the node. Default: 'pod' for the disk type memory. For other types, it is 'node' "
+            "if the failure mode node-replacement destroys disks, and otherwise 'volume'."),
         optional_field<LawText, &DiskDocument::fsync>("fsync", "How long an fsync takes. Default: depends on the disk type."),
-        optional_field<Rate, &DiskDocument::iops>(
-            "iops", "The writes per second, such as 6000/s. The machine may sustain fewer. Default: depends on the type and size."),
-        optional_field<Bandwidth, &DiskDocument::throughput>(
-            "throughput", "The write throughput, such as 250MB/s. The machine may sustain less. Default: depends on the type and size."),
+        optional_field<Rate, &DiskDocument::iops>("iops",
+                                                  "The number of writes per second that the disk sustains, such as 6000/s. The machine "
+                                                  "type may impose a lower limit. Default: depends on the type and size."),
+        optional_field<Bandwidth, &DiskDocument::throughput>("throughput",
+                                                             "The write throughput of the disk, such as 250MB/s. The machine type may "
+                                                             "impose a lower limit. Default: depends on the type and size."),
     };
     return all;
   }
@@ -142,9 +145,10 @@ struct Table<OwnMachineDocument> {
     using D = OwnMachineDocument;
     static constexpr Field<D> all[]{
         required<Integer<1, 1024>, &D::cores>("cores", "The number of vCPUs (hardware threads)."),
-        required<Bytes, &D::memory>("memory", "Its memory."),
+        required<Bytes, &D::memory>("memory", "The amount of memory in each machine."),
         optional_field<Real<10, 100'000>, &D::speed>(
-            "speed", "The speed of a vCPU relative to an AWS m6i. Default: 0.78, with an uncertainty range up to 1.48 (assumption)."),
+            "speed",
+            "The speed of a vCPU relative to an AWS m6i. Default: 0.78, and 1.48 for the optimistic end of the throughput range (assumption)."),
         optional_field<Bandwidth, &D::network>("network", "The bandwidth in each direction. Default: no limit."),
         optional_field<MonthlyPrice, &D::price>("price", "The price of one machine, such as 250 EUR/month. Default: from the price catalogue."),
     };
@@ -170,7 +174,8 @@ struct Table<PoolDocument> {
         field<Object<DiskDocument>, &PoolDocument::disk>("disk", "{}", "", "The disk of each node."),
         optional_field<Named<OrOff<Object<ModeDocument>>>, &PoolDocument::faults>(
             "faults",
-            "Changes to the failure modes for the nodes of this pool, by name. Only the scopes broker, node and pool-in-zone are possible."),
+            "Changes to the failure modes for the nodes of this pool, by name. These "
+            "failure modes must have the scope broker, node or pool-in-zone."),
     };
     return all;
   }
@@ -182,14 +187,14 @@ Fields<TopologyDocument> Table<TopologyDocument>::fields() {
   static constexpr Field<TopologyDocument> all[]{
       required<List<Object<RegionDocument>, 1>, &TopologyDocument::regions>("regions", "The regions and their zones."),
       optional_field<List<Object<DistanceDocument>>, &TopologyDocument::distances>(
-          "distances", "Round-trip times that the catalogue does not have, or that differ from it."),
+          "distances", "Your own round-trip times. They add to those in the catalogue, or override them."),
       optional_field<List<Sited<PlaceName>>, &TopologyDocument::assumed_regions>(
           "assumedRegions",
-          "The placeholder regions that an import assumed. No design is rejected because of "
-          "their round-trip times, unless 'distances' gives these times."),
+          "The regions that the import chose as placeholders, because your files did not name any. Their round-trip times are only guesses, "
+          "so they never cause a design to be rejected. This no longer applies to a time that you set under 'distances'."),
       optional_field<Named<Object<OwnMachineDocument>>, &TopologyDocument::machines>(
           "machines", "Your own machine types, by name. They override catalogue types of the same name."),
-      required<Named<Object<PoolDocument>>, &TopologyDocument::pools>("nodePools", "Groups of equal machines, by name."),
+      required<Named<Object<PoolDocument>>, &TopologyDocument::pools>("nodePools", "Groups of identical machines, each under its own name."),
       field<Enum<Clients>, &TopologyDocument::clients>("clients", "inside", "assumption: workers and applications run next to the brokers",
                                                        "Where the clients run. With 'outside', they connect through the internet or a public "
                                                        "load balancer, so faults with the effect cut-clients count as downtime."),

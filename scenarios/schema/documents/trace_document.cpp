@@ -14,14 +14,17 @@ struct Table<IncidentColumns> {
   static Fields<IncidentColumns> fields() {
     using C = IncidentColumns;
     static constexpr Field<C> all[]{
-        optional_field<Text, &C::start>("start", "The column with the start of a fault. Default: start, or a usual name such as created_at."),
-        optional_field<Text, &C::end>("end", "The column with the end of a fault. Default: end, or a usual name such as resolved_at."),
+        optional_field<Text, &C::start>(
+            "start", "The column with the start of a fault. Default: a column called start, or with another common name such as created_at."),
+        optional_field<Text, &C::end>(
+            "end", "The column with the end of a fault. Default: a column called end, or with another common name such as resolved_at."),
         optional_field<List<Text, 1, Single::allowed>, &C::element>(
             "element",
-            "The column or label that names the failed element. If you give several, their values "
-            "are combined. Default: element, or a usual name such as host or pod."),
-        optional_field<List<Text, 1, Single::allowed>, &C::cause>(
-            "cause", "The column with the cause. If you give several columns, the first non-empty one is used. Default: cause, if the file has it."),
+            "The column or label that names the failed element. If you give several, their values are combined. "
+            "Default: a column called element, or with another common name such as host or pod."),
+        optional_field<List<Text, 1, Single::allowed>, &C::cause>("cause",
+                                                                  "The column with the cause. If you give several columns, the first non-empty one "
+                                                                  "is used. Default: the column called cause, if there is one."),
         optional_field<Text, &C::duration>("duration", "The column with the length of a fault, such as 4h 30m, if the log has no end time."),
         optional_field<Enum<Dates>, &C::dates>(
             "dates",
@@ -29,10 +32,11 @@ struct Table<IncidentColumns> {
             "Give a time unit if the times are plain numbers in that unit. Default: detected from the log."),
         optional_field<Enum<DecimalMark>, &C::decimal>("decimal",
                                                        "The decimal mark for ambiguous numbers, such as 1.250. Default: detected from the log."),
-        optional_field<Text, &C::time_format>("timeFormat",
-                                              "The format of times, as in '%m/%d/%Y %H:%M'. Default: ISO 8601, usual dates, or seconds."),
-        optional_field<Text, &C::open_until>("openUntil",
-                                             "The end time to use for faults that have none. Default: each fault in a table needs an end."),
+        optional_field<Text, &C::time_format>(
+            "timeFormat",
+            "The format of times, as in '%m/%d/%Y %H:%M'. Default: ISO 8601, other common date formats and plain seconds are recognised."),
+        optional_field<Text, &C::open_until>(
+            "openUntil", "The end time to use for faults that have no end time in the log. Default: a table row without an end time is an error."),
         optional_field<Text, &C::duration_unit>("durationUnit",
                                                 "The unit of durations that are plain numbers, such as min. Default: the unit in the column's name."),
         optional_field<Enum<MissingSamples>, &C::gaps>("gaps", "How to treat missing samples in a Prometheus query. Default: unknown."),
@@ -75,7 +79,7 @@ struct Table<TraceDocument> {
         required<Text, &D::file>(
             "file", "A CSV table, a JSON list of incidents, or the result of a Prometheus range query. The path is relative to the scenario."),
         field<Enum<failure::Scope>, &D::scope>(
-            "scope", "node", "most logs of outages are about machines",
+            "scope", "node", "most outage logs are about machines",
             "The kind of element that the trace records. A log that names no elements describes the whole cluster."),
         field<Enum<failure::Effect>, &D::effect>("effect", "stop", "the most common effect", "What each fault does to its element."),
         field<Enum<Trace::Elements>, &D::elements>("elements", "named", "names are unambiguous",
@@ -84,12 +88,14 @@ struct Table<TraceDocument> {
                                                    "'first' does the same, but ignores elements beyond the number of nodes."),
         field<Flag, &D::rotate>("rotate", "false", "keeps the recorded order",
                                 "Whether each replication starts at a random time in the trace and wraps around at its end."),
-        optional_field<Object<IncidentColumns>, &D::columns>("columns", "The columns of the file."),
+        optional_field<Object<IncidentColumns>, &D::columns>(
+            "columns", "Which columns of the file contain which information, and how their values are formatted."),
         optional_field<Conditions, &D::where>("where",
                                               "Values that a record must have to be replayed, by column. Give a list to "
                                               "allow several values. Default: all records are replayed."),
-        optional_field<PositiveTime, &D::window>(
-            "window", "The period that the log covers, including the time without faults. Default: from its first to its last record or sample."),
+        optional_field<PositiveTime, &D::window>("window",
+                                                 "The period that the log covers, including the time without faults. Default: "
+                                                 "the time from the log's first record or sample to its last."),
     };
     return all;
   }

@@ -183,7 +183,7 @@ TEST(ProfileExtension, ClaimsNoMeasurementOfWhatItChanges) {
 TEST(ProfileExtension, ReplacesAMapValueAsAWholeAndDropsKeysOnRequest) {
   const SourceFile team = profile("team", "extends: etcd-3.5\nproduct: {keepAlive: {min: 1s, max: 2s}}\n");
   EXPECT_EQ(errors_of({profile("ours", "extends: team\nproduct: {keepAlive: {min: 1s}}\n"), team}),
-            "5:22: 'max' is missing: The last clients leave after this time.\n");
+            "5:22: 'max' is missing: The time after which the last clients drop their connection to an unresponsive server.\n");
   const SourceFile bare = profile("bare", "extends: etcd-3.5\nwithout: [footprint, product.members.witness]\n");
   const ProfileEntry ours = entry_of({profile("ours", "extends: bare\nwithout: [footprint]\n"), bare});
   EXPECT_EQ(ours.footprint.quota, 0);

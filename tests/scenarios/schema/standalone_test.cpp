@@ -53,7 +53,7 @@ TEST(StandaloneSweep, NamesItsScenarioAndWhatVaries) {
 
 TEST(StandaloneSweep, IsReadAsStrictlyAsAScenario) {
   EXPECT_EQ(refusal_of_sweep("apiVersion: nines/v1\nkind: Sweep\nmetadata: {name: mine}\naxes: {cluster.brokers: [3]}\n"),
-            "1:1: 'scenario' is missing: The scenario it is about: a path beside this file, or a name of the library.\n");
+            "1:1: 'scenario' is missing: The scenario to use.\n");
   EXPECT_EQ(refusal_of_sweep(headed("Sweep", "axis: {cluster.brokers: [3]}\n")), "5:1: unknown key 'axis'; did you mean 'axes'?\n");
   EXPECT_EQ(refusal_of_sweep(headed("Sweep", "axes: {cluster.brokers: []}\nrepeats: x\n")),
             "5:8: an axis needs a list of values\n6:10: expected a whole number such as '3', without quotes, not 'x'\n");

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 incidents: {zone-dies: {length: 15min}}
-# expect: 15:24: 'script' is missing: What happens.
+# expect: 15:24: 'script' is missing: The faults and membership changes that make up the incident.

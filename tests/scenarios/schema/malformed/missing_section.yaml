@@ -11,4 +11,4 @@ cluster:
   partitions: 3
   replication: 3
   load: {appends: 10/s, size: 1KiB}
-# expect: 2:1: 'metadata' is missing: Name and question.
+# expect: 2:1: 'metadata' is missing: A name for the output and, optionally, the question that this file answers.
