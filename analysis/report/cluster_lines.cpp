@@ -166,56 +166,60 @@ AnswerLine layout_line(const ClusterFigures& figures) {
   return line;
 }
 
+namespace {
+
+// "266 instances/s at most (the load is 100/s). After a zone fails, the cluster stops"
+std::string throughput_said(const ClusterFigures& figures, double healthy, const std::optional<ThroughputLeft>& left) {
+  const Subject::Cluster& cluster = figures.cluster;
+  const auto load = [&](double per_s) { return load_said(per_s, cluster.command_bytes, cluster.commands); };
+  std::string words = load(healthy) + " at most";
+  if (cluster.demand_per_s > 0)
+    words += (cluster.is_load_assumed ? " (the assumed load is " : " (the load is ") + carried_said(cluster.demand_per_s, cluster.command_bytes) +
+             (cluster.peak_per_s > 0 ? ", with peaks of " + carried_said(cluster.peak_per_s, cluster.command_bytes) : "") + ')';
+  if (!left) return words;
+  const std::string effect = !left->stopped.empty() ? left->stopped
+                             : left->per_s > 0      ? "the cluster sustains " + load(left->per_s)
+                                                    : "the cluster stops";
+  return words + ". After a " + left->place + " fails, " + effect;
+}
+
+// Sentences on what the throughput depends on. Each begins with the full stop of the one before it.
+std::string throughput_limits_said(const ClusterFigures& figures, const std::optional<ThroughputLeft>& left) {
+  std::string words;
+  if (left && left->stopped.empty() && left->per_s > 0 && figures.cluster.has_fragile_storage)
+    words += ". If the secondary storage fails too, this lasts only until the disks are full";
+  if (const auto& limit = figures.find(named::throughput_healthy)->binding; limit && limit->resource == workload::Resource::secondary_storage)
+    words += ". The throughput is limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
+  if (figures.cluster.demand_per_s > 0 && figures.cluster.is_task_assumed) words += ". These figures assume one task per instance";
+  return words;
+}
+
+}  // namespace
+
 AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
-  const bool says_all = limits == Limits::said;
   AnswerLine line{.figure = "Throughput", .words = {}};
   const auto healthy = figures.value(named::throughput_healthy);
   if (!healthy) return line;
-  const double demand = figures.cluster.demand_per_s;
-  const double bytes = figures.cluster.command_bytes;
-  const auto number_for = [&](double per_s) { return rate_number(bytes > 0 ? per_s * bytes / 1e6 : per_s); };
-  line.words = load_said(*healthy, bytes, figures.cluster.commands);
   std::optional<ThroughputLeft> left = throughput_left(figures);
-  if (left && !says_all && has_own_row(*left, figures)) left.reset();
-  if (left && left->stopped.empty()) {
-    const std::string number = number_for(left->per_s);
-    line.words += ", " + (number == number_for(*healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
-    if (says_all && number != "0" && figures.cluster.has_fragile_storage)
-      line.words += " (if the secondary storage fails too, this lasts only until the disks are full)";
-  }
-  if (const auto& limit = figures.find(named::throughput_healthy)->binding; says_all && limit && limit->resource == workload::Resource::secondary_storage)
-    line.words += "; limited by the secondary storage" + (limit->place.empty() ? "" : " of " + limit->place);
-  if (demand > 0)
-    line.words += "; " + number_for(demand) + " needed" + (figures.cluster.is_load_assumed ? " (assumed)" : "") +
-                  (figures.cluster.peak_per_s > 0 ? ", " + number_for(figures.cluster.peak_per_s) + " at peaks" : "") +
-                  (says_all && figures.cluster.is_task_assumed ? ", assuming one task per instance" : "");
-  if (left && !left->stopped.empty()) line.words += "; after a " + left->place + " fails, " + left->stopped;
-  if (const Metric* carried = figures.find(named::throughput_healthy); !says_all && is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
+  if (left && limits == Limits::unsaid && has_own_row(*left, figures)) left.reset();
+  line.words = throughput_said(figures, *healthy, left);
+  if (limits == Limits::said) {
+    line.words += throughput_limits_said(figures, left);
+  } else if (const Metric* carried = figures.find(named::throughput_healthy); is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
     const double measured = measured_for(*carried, *figures.metrics).value_or(0);
-    line.words += measured > 0 ? "; untested above " + carried_said(measured, bytes) : "; untested";
+    line.words += measured > 0 ? ". Loads above " + carried_said(measured, figures.cluster.command_bytes) + " are untested" : ". This throughput is untested";
   }
   const double least = left ? left->per_s : *healthy;
   if (*healthy < figures.cluster.peak_per_s) line.mark = AnswerLine::Mark::bad;
-  if (least < demand && (least <= 0 || !figures.cluster.is_load_assumed)) line.mark = AnswerLine::Mark::bad;
+  if (least < figures.cluster.demand_per_s && (least <= 0 || !figures.cluster.is_load_assumed)) line.mark = AnswerLine::Mark::bad;
   return line;
 }
 
 std::string brief_throughput_words(const ClusterFigures& figures) {
   const auto healthy = figures.value(named::throughput_healthy);
   if (!healthy) return {};
-  const Subject::Cluster& cluster = figures.cluster;
-  const auto load = [&](double per_s) { return load_said(per_s, cluster.command_bytes, cluster.commands); };
-  std::string words = load(*healthy) + " at most";
-  if (cluster.demand_per_s > 0)
-    words += (cluster.is_load_assumed ? " (the assumed load is " : " (the load is ") + carried_said(cluster.demand_per_s, cluster.command_bytes) +
-             (cluster.peak_per_s > 0 ? ", with peaks of " + carried_said(cluster.peak_per_s, cluster.command_bytes) : "") + ')';
   const std::optional<ThroughputLeft> left = throughput_left(figures);
-  if (!left) return words;
-  if (has_own_row(*left, figures)) return words;
-  const std::string effect = !left->stopped.empty() ? left->stopped
-                             : left->per_s > 0      ? "the cluster sustains " + load(left->per_s)
-                                                    : "the cluster stops";
-  return words + ". After a " + left->place + " fails, " + effect;
+  return throughput_said(figures, *healthy, left && has_own_row(*left, figures) ? std::nullopt : left);
 }
 
 bool says_what_zone_stops(const ClusterFigures& figures) {

@@ -159,7 +159,7 @@ class Writer {
     if (verdict_.service_level) requirements.push_back(*verdict_.service_level);
     for (Score& score : card) {
       const std::string& metric = score.row->metric;
-      if (score.row->is_verdict()) score.words = verdict_words(verdict_, requirements, [](const Expectation& line) { return plain(line.text); });
+      if (score.row->is_verdict()) score.words = verdict_words(verdict_, requirements, [](const Expectation& line) { return plain(requirement_said(line)); });
       if (metric == named::uptime_all && !score.is_known && !subject_.nothing_fails && report_.provenance.replications == 0 &&
           figures.find(named::quorum_fraction) == nullptr)
         score.words = "not known yet: no replication has finished";
@@ -246,7 +246,7 @@ class Writer {
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
     const std::string function = function_called(name) + cluster, uptime = percent_up(*weakest->value);
-    answer_.lines.push_back({"Features", number > 1 ? "the feature '" + function + "' has the lowest availability, at " + uptime
+    answer_.lines.push_back({"Features", number > 1 ? "the least available feature is '" + function + "', at " + uptime
                                                     : "the availability of '" + function + "' is " + uptime});
   }
 

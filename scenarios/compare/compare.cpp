@@ -491,7 +491,7 @@ analysis::ShortAnswer brief_comparison(const analysis::Book& book, const std::ve
     brief.sentences.insert(brief.sentences.end(), open.begin(), lines.size() == 2 ? open.end() : open.begin() + 1);
   }
   if (lines.size() == 2) add_differences(*lines[0].side, *lines[1].side, brief);
-  brief.next = {"Ranges and all figures: --full"};
+  brief.next = {"Add --full to see all figures and their ranges."};
   return brief;
 }
 

@@ -82,7 +82,7 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
   if (weakest->what == "region" && world::failover_of(world, cluster) != nullptr) words += " until the failover";
   words += " if " + failure_words(*weakest, subject.zones);
   if (survived == "zone" || survived == "region") return words + ". " + analysis::capitalized(survival_words(survived, figures));
-  return survived.empty() ? words : words + ". The cluster survives the loss of any one " + survived;
+  return survived.empty() ? words : words + ". It survives the loss of any one " + survived;
 }
 
 // For example " and costs an extra 53 USD a month".
@@ -109,7 +109,7 @@ analysis::AnswerLine missing_backups_line(const analysis::ClusterFigures& figure
   const analysis::Disasters& disasters = figures.cluster.disasters;
   if (!disasters.deletion || std::isfinite(disasters.deletion->loses_s)) return {};
   if (disasters.retention) return analysis::retention_line(figures);
-  return {"Backups", "there are none, so an operator error can destroy all data. For daily backups, set 'operations.backup: {every: 24h}'"};
+  return {"Backups", "the cluster has no backups, so an operator error can destroy all data. For daily backups, set 'operations.backup: {every: 24h}'"};
 }
 
 std::string loss_clause(double lost_s) {
@@ -160,7 +160,7 @@ void add_changes(const std::vector<Improvement>& improvements, const Protection*
                                                                (one.is_protection && protection != nullptr ? protection_said(*protection) : "")});
     if (&one == best || (best != nullptr && best->is_protection && i == 1 && !one.excludes_protection)) add_settings(one.settings, lines);
   }
-  if (share_certainty) lines.push_back({"Confidence", "each of these changes helps in every trial with varied failure rates"});
+  if (share_certainty) lines.push_back({"Confidence", "each of these changes still helps if the assumed failure rates are varied"});
 }
 
 // A practice is no setting, so it has no line to write. It is named if no change is listed, or if it saves more than any.

@@ -120,7 +120,7 @@ void add_exports(const Played& played, analysis::ShortAnswer& answer) {
                                                                   analysis::grouped(static_cast<std::uint64_t>(lag->most_records)) + " records" + drains});
 }
 
-// "Unavailable  Operate and login for 2 min, completing jobs for 4 s"
+// "Operate and login are unavailable for 2 min. Completing jobs is unavailable for 4 s"
 void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
   const std::vector<LostCapability>& all = played.lost_capabilities;
   std::string words;
@@ -129,11 +129,12 @@ void add_capabilities(const Played& played, analysis::ShortAnswer& answer) {
     std::vector<std::string> names;
     for (; i < all.size() && analysis::time_said(seconds(all[i].length)) == length; ++i)
       names.push_back(all[i].name == "consume" ? "message consumption" : analysis::function_called(all[i].name));
-    words += (words.empty() ? "" : ", ") + analysis::listed(names) + " for " + length;
+    const std::string sentence = analysis::listed(names) + (names.size() == 1 ? " is" : " are") + " unavailable for " + length;
+    words += words.empty() ? sentence : ". " + analysis::capitalized(sentence);
   }
   const bool all_complete = played.timeline.total.completed + static_cast<std::uint64_t>(played.timeline.in_flight) == played.timeline.total.offered;
   if (!words.empty() || (!played.incident.component_stops.empty() && all_complete))
-    answer.lines.push_back({"Unavailable", words.empty() ? "none of the modelled functions" : words});
+    answer.lines.push_back({"Features", words.empty() ? "all modelled features stay available" : words});
 }
 
 void add_lost_writer(const Played& played, analysis::ShortAnswer& answer) {
@@ -167,7 +168,7 @@ void add_closed_clients(const Played& played, const Cluster& cluster, analysis::
 
 std::string fault_line(const IncidentFault& fault) {
   const std::string length = fault.to >= Instant{end_of_all_runs} ? "is permanent" : "lasts " + analysis::exact_time_said(seconds(fault.to - fault.from));
-  return "At " + clock_text(fault.from) + ", " + fault.what + ". The fault " + length + '.';
+  return "At " + clock_text(fault.from) + " into the run, " + fault.what + ". The fault " + length + '.';
 }
 
 analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) {

@@ -98,7 +98,7 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
       "Operator errors and bugs cause {} of each design's yearly downtime{}. They also cause {} quorum "
-      "losses per year, which the table does not count.",
+      "losses per year, which the table excludes.",
       span_said(*minutes, " min"), is_assumed ? " (at assumed rates)" : "", span_said(*losses));
 }
 
@@ -181,7 +181,7 @@ std::string commands_note(const Shown& shown) {
   const auto differs = [&](const Design* design) { return counted(*design) != counted(*shown.front()); };
   if (std::ranges::none_of(shown, differs)) return {};
   return by_design(shown, counted, [](const std::string& commands, const Called& designs, bool) {
-    return "For " + designs.name + ", the throughput is in " + commands + " per second";
+    return "For " + designs.name + ", the throughput is measured in " + commands + " per second";
   });
 }
 

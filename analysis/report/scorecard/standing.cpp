@@ -173,7 +173,7 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   std::string words;
   for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : ". ") + capitalized(all[i]);
   return all.size() > most
-             ? words + ". The other design also does better in " + (all.size() == most + 1 ? "one more kind" : "further kinds") + " of failure"
+             ? words + ". The other design also copes better with " + (all.size() == most + 1 ? "one other failure" : "several other failures")
              : words;
 }
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "models/world/in_sync/partition.hpp"
-#include "sim/kernel/timers.hpp"
+#include "sim/kernel/timer_set.hpp"
 
 namespace nines::world::in_sync {
 
@@ -68,7 +68,7 @@ class Replication {
   bool had_controller_quorum_ = true;
   // A timer's id is the index of a broker, or the number of brokers plus the index of an assignment. So within one instant,
   // the controller decides first.
-  sim::Timers timers_;
+  sim::TimerSet timers_;
   std::vector<std::uint32_t> touched_;  // Empty between calls.
   std::size_t unreadable_ = 0;          // The number of such entries of `partitions_`.
   std::vector<Lockout> read_outages_;

@@ -106,12 +106,12 @@ std::string reason_for_choice(const Advice& advice) {
            : advice.is_simplest ? "design is simpler to operate than the cheapest suitable one that we found, and costs at most 3 % more"
                                 : "is the cheapest design we found that meets every requirement";
   std::vector<std::string> limits;
-  if (passes_over_layout(advice)) limits.emplace_back("3 or more zones");
-  if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("a single region");
+  if (passes_over_layout(advice)) limits.emplace_back("use at least 3 zones");
+  if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("stay in one region");
   if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
-    limits.emplace_back(storage_called(advice.choice->design.installation->storage.value()));
-  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) limits.emplace_back("no tiered storage");
-  if (!limits.empty()) words += ". By default, nines recommends only designs with " + analysis::listed(limits);
+    limits.push_back(std::string("use ") + storage_called(advice.choice->design.installation->storage.value()));
+  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) limits.emplace_back("do not need tiered storage");
+  if (!limits.empty()) words += ". By default, nines recommends only designs that " + analysis::listed(limits);
   words += needs.lasting ? ". The layout is sized for year 3." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" However, only the {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +

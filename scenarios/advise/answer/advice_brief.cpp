@@ -78,8 +78,7 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   analysis::ShortAnswer answer = whole;
   answer.title = advice_title(advice);
   answer.losses = {};
-  if (answer.next.empty()) answer.next.emplace_back();
-  answer.next.front() += answer.next.front().empty() ? "More: --full" : ". More: --full";
+  answer.next.emplace_back("Add --full to see the reasons and all figures.");
   if (whole.board) answer = {.title = answer.title, .alarms = answer.alarms, .sentences = {}, .lines = {}, .next = answer.next};
   const analysis::ClusterFigures figures = figures_of_choice(advice);
   answer.lines.clear();

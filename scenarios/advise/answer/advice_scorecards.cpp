@@ -50,7 +50,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
   for (analysis::Score& score : card) {
     if (score.row->is_verdict() && !caveat.empty()) score.words += ", but " + caveat;
     if (score.row->metric == analysis::named::throughput_healthy && score.is_known)
-      score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (in a year)" : "");
+      score.words += (advice.needs.growth ? ". In a year, the design must sustain " : ". The design must sustain ") + needed_said(advice.needs);
   }
   return {{}, std::move(card)};
 }

@@ -185,8 +185,8 @@ std::string BatchSummary::text(const analysis::View& view) const {
     rest.lines.push_back({one.label, analysis::plain(one.words.starts_with(one.path + ':') ? one.words : one.path + ": " + one.words), one.mark});
   if (view.full)
     for (const std::string& path : files_->skipped) rest.lines.push_back({"Skipped", analysis::plain(path)});
-  if (!view.full) rest.next.emplace_back("All figures: --full");
-  rest.next.emplace_back("Ranges and assumptions: nines run SCENARIO");
+  if (!view.full) rest.next.emplace_back("Add --full to see all figures.");
+  rest.next.emplace_back("To see ranges and assumptions, run: nines run SCENARIO");
   return out + analysis::text(rest, view.columns, view.color).substr(1);  // Without the line of its empty title.
 }
 

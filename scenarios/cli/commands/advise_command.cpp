@@ -146,7 +146,7 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
   }
   if (advice.choice) {
     if (!write_with_trace(scenario_file, advice.scenario, relocated)) return Exit::input_or_output;
-    book.answer.next.push_back(fmt::format("Written to {}{}. Next: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
+    book.answer.next.push_back(fmt::format("Wrote {}{}. Next, run: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
                                            command_line("explain", scenario_file)));
   }
   const bool writes_values = advice.choice && !arguments.helm.empty();

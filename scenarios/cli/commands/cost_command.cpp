@@ -78,15 +78,15 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   if (const std::string dates = dates_for_readers(bill); dates_of_prices(bill)) {
     std::string said = "the price lists date " + dates;
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
-      said += ", and " + std::to_string(old) + (old == 1 ? " of them is" : " of them are") + " more than six months old";
+      said += ". " + std::to_string(old) + (old == 1 ? " list is" : " lists are") + " more than six months old";
     answer.lines.push_back({.figure = "Prices", .words = std::move(said)});
   }
   if (priced.compression_saves_micros > 0)
-    answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency + ": " +
+    answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency + " a month. To price it, run: " +
                           command_line("cost", operand) + " --set " + scenario.clusters.front().path + ".compression=gzip");
   if (scenario.costs.purchase == cost::Purchase::on_demand)
-    answer.next.push_back("With one-year reserved instances: " + command_line("cost", operand) + " --set costs.purchase=reserved-1y");
-  answer.next.emplace_back("All items and their sources: --full");
+    answer.next.push_back("To price one-year reserved instances, run: " + command_line("cost", operand) + " --set costs.purchase=reserved-1y");
+  answer.next.emplace_back("Add --full to see every item and its source.");
   return answer;
 }
 

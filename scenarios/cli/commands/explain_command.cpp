@@ -47,7 +47,7 @@ Exit explain(const Arguments& arguments) {
     explained = arguments.against_reference ? against_reference(evaluation, request) : explain(*loaded->source, evaluation, request);
   }
   analysis::Book book = reworded(std::move(explained.book), table_words_of(evaluation.scenario()));
-  if (!arguments.full && !arguments.against_reference) book.answer.next.emplace_back("All causes and improvements: --full");
+  if (!arguments.full && !arguments.against_reference) book.answer.next.emplace_back("Add --full to see all causes and improvements.");
   const auto written = out->write([&](Format of_file) { return explanation_text(evaluation, book, of_file); });
   if (!written) log_errors(written.error());
   if (format == Format::table && !arguments.full)

@@ -158,7 +158,7 @@ Exit import_deployment(const Arguments& arguments) {
     log_errors(written.error());
     return Exit::input_or_output;
   }
-  if (!arguments.quiet) log_plain("Wrote " + arguments.out + ". Next: nines run " + arguments.out + '\n');
+  if (!arguments.quiet) log_plain("Wrote " + arguments.out + ". Next, run: nines run " + arguments.out + '\n');
   return Exit::fine;
 }
 

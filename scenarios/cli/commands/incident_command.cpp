@@ -160,7 +160,7 @@ Exit incident_of_two(const Arguments& arguments) {
   const auto written = out->write(text_in);
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
-  if (format == Format::table && !writes(arguments, Format::html)) book.answer.next = {"Animated replay: -o film.html"};
+  if (format == Format::table && !writes(arguments, Format::html)) book.answer.next = {"Add -o film.html to get an animated replay."};
   const Exit printed = format == Format::table ? print(book, arguments) : print(text_in(format));
   return written ? printed : Exit::input_or_output;
 }
@@ -202,9 +202,9 @@ Exit incident(const Arguments& arguments) {
   Exit printed = Exit::fine;
   if (format == Format::table) {
     analysis::Book book = book_of(*played, scenario, Readers::people);
-    book.answer.next = {"How often this happens: " + command_line("run", arguments.operands.front())};
-    if (!arguments.full) book.answer.next.emplace_back("Second by second: --full");
-    if (!writes(arguments, Format::html)) book.answer.next.emplace_back("Animated replay: -o film.html");
+    book.answer.next = {"To see how often this happens, run: " + command_line("run", arguments.operands.front())};
+    if (!arguments.full) book.answer.next.emplace_back("Add --full to see the incident second by second.");
+    if (!writes(arguments, Format::html)) book.answer.next.emplace_back("Add -o film.html to get an animated replay.");
     printed = print(book, arguments);
   } else {
     printed = print(text_of(*played, scenario, format));

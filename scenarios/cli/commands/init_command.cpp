@@ -125,7 +125,7 @@ Exit init(const Arguments& arguments) {
   const std::string key = kind == "prices" || kind == "faults" || kind == "distances" ? kind : "files";
   const std::string next =
       is_catalog ? "edit it, then refer to it in a scenario or with --set " + quoted("catalogs." + key + '=' + path) : "nines run " + quoted(path);
-  if (!arguments.quiet) log_plain("Wrote " + path + ". Next: " + next + '\n');
+  if (!arguments.quiet) log_plain("Wrote " + path + ". Next, run: " + next + '\n');
   return Exit::fine;
 }
 

@@ -95,7 +95,7 @@ Exit answer_drill(const Arguments& arguments, const Source& source, const Incide
   const DrillForecast forecast(source.scenario(), *drill);
   const Observation seen = observation_of(*log, drill->fault_s(), fault_at_s, {.clients = clients, .servers = forecast.servers_in_turn()});
   DrillAnswer answer = observed_drill(source, *drill, forecast, seen);
-  if (!writes(arguments, Format::html)) answer.book.answer.next = {"Chart of both curves: -o drill.html"};
+  if (!writes(arguments, Format::html)) answer.book.answer.next = {"Add -o drill.html to get a chart of both curves."};
   return show_agreement(arguments, answer.book, answer.agreement, drill_page(answer));
 }
 
@@ -124,7 +124,7 @@ Exit answer_period(const Arguments& arguments, const Source& source) {
     book.answer.alarms.push_back(
         fmt::format("Records with the same start and end ({}) are not counted as outages. Add a time of day or a duration to them.", rows));
   const bool names_element = log->subject == IncidentLog::Subject::elements;
-  book.answer.next = {"Update the rates: " + updating_command(arguments, scenario, window) + (names_element ? " --scope cluster --elements 1" : "")};
+  book.answer.next = {"To update the rates, run: " + updating_command(arguments, scenario, window) + (names_element ? " --scope cluster --elements 1" : "")};
   return show_agreement(arguments, book, verdict.agreement);
 }
 

@@ -134,7 +134,7 @@ Exit write_design(const Arguments& again, const std::string& description, const 
   const auto text = rewritten(inputs.scenario.text, inputs.scenario.name, settings, comment, inputs.basis.get(), &loaded->source->catalogs());
   if (!text) return page_refused(text.error()).value();
   if (!write_with_trace(again.write, *text, relocated)) return Exit::input_or_output;
-  if (!again.quiet) log_plain("Wrote " + again.write + ". Next: " + command_line("run", again.write) + '\n');
+  if (!again.quiet) log_plain("Wrote " + again.write + ". Next, run: " + command_line("run", again.write) + '\n');
   return Exit::fine;
 }
 

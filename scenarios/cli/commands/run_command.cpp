@@ -46,13 +46,13 @@ std::string explaining_command(const analysis::Report& report, const Arguments& 
 // The short answer, and the tables that --full or --section ask for.
 std::string report_text(const analysis::Report& report, const Arguments& arguments) {
   const analysis::View view = view_of(arguments);
-  const std::string next = "Why: " + explaining_command(report, arguments);
+  const std::string next = "To see the causes, run: " + explaining_command(report, arguments);
   if (view.full) {
     analysis::ShortAnswer answer = analysis::short_answer(report);
     answer.next = {next};
     return analysis::text(answer, view.columns, view.color) + analysis::figures(report, view.color);
   }
-  const std::string text = analysis::text(analysis::brief_answer(report, {next, "All figures: --full"}), view.columns, view.color);
+  const std::string text = analysis::text(analysis::brief_answer(report, {next, "Add --full to see all figures."}), view.columns, view.color);
   return view.sections.empty() ? text : text + analysis::figures(report, view.color, view.sections);
 }
 

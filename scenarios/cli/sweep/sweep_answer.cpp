@@ -74,7 +74,7 @@ analysis::ShortAnswer brief_of_sweep(analysis::ShortAnswer answer, const Argumen
   answer.title += overview.replications() == 0 ? ", computed analytically" : ", simulated";
   if (const TableChoice table = table_choice(arguments); !table.metrics.empty() || !table.sort.empty()) {
     answer.board = nullptr;
-    if (answer.table.rows.size() < overview.points()) answer.next.emplace_back("All rows: --full");
+    if (answer.table.rows.size() < overview.points()) answer.next.emplace_back("Add --full to see all rows.");
     return answer;
   }
   answer.table = {};
@@ -82,8 +82,9 @@ analysis::ShortAnswer brief_of_sweep(analysis::ShortAnswer answer, const Argumen
   using enum analysis::AnswerLine::Topic;
   std::erase_if(answer.lines, [](const analysis::AnswerLine& line) { return line.topic == choice; });
   if (std::erase_if(answer.lines, [](const analysis::AnswerLine& line) { return line.topic == other_design; }) > 0)
-    answer.next.emplace_back("Alarms of other designs: --section point_alarms");
-  answer.next.emplace_back(std::string("Ranges and all figures: --full") + (arguments.out.empty() ? "      Charts: -o sweep.html" : ""));
+    answer.next.emplace_back("Add --section point_alarms to see the alarms of the other designs.");
+  answer.next.emplace_back("Add --full to see all figures and their ranges.");
+  if (arguments.out.empty()) answer.next.emplace_back("Add -o sweep.html to get charts.");
   return answer;
 }
 
@@ -110,9 +111,9 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   analysis::Book shown = book();
   const Overview& overview = result.overview();
   if (arguments.write.empty() && writes_best(overview) && overview.verdict_of_fit() == Verdict::passed && arguments.command == Command::sweep)
-    shown.answer.next.emplace_back("Write the best design as a scenario: --write best.yaml");
+    shown.answer.next.emplace_back("Add --write best.yaml to save the best design as a scenario.");
   if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && gates.outcome() != Verdict::passed && overview.verdict_of_fit() == Verdict::passed)
-    shown.answer.next.emplace_back("To exit with code 0 if any design passes: --pass any");
+    shown.answer.next.emplace_back("Add --pass any to exit with code 0 if any design passes.");
   shown.brief = brief_of_sweep(shown.answer, arguments, overview);
   Arguments rest = arguments;
   std::erase_if(rest.sections, is_metric_section);
@@ -158,7 +159,7 @@ Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overv
     log_errors(written.error());
     return Exit::input_or_output;
   }
-  if (!arguments.quiet) log_plain("Wrote " + arguments.write + ". Next: " + command_line("run", arguments.write) + '\n');
+  if (!arguments.quiet) log_plain("Wrote " + arguments.write + ". Next, run: " + command_line("run", arguments.write) + '\n');
   return arguments.helm.empty() ? Exit::fine : write_values_of_pick(arguments, setup.loaded, settings);
 }
 

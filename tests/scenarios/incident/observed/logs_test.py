@@ -188,7 +188,7 @@ esac
         log = "start,duration\n2026-10-07 09:12,20min\n2026-10-07 09:22,20min\n2026-11-01 10:00,5s\n"
         answer = self.nines(run, 7, log)
         self.assertRegex(answer, r"30 min in 1 outage, compared with an expected 1\d min \(one quarter in \d+ is as bad")
-        self.nines(answer.split("Update the rates: nines ")[1], 0)
+        self.nines(answer.split("To update the rates, run: nines ")[1], 0)
         self.assertIn("50 min in 2 outages", self.nines(run, 7, "Date,Downtime\n2026-11-03,38m\n2026-11-03,12m\n"))
         self.assertIn("are not counted as outages", self.nines(run, 7, "start,end\n2026-11-03,2026-11-03\n"))
         self.assertIn("No outage", self.nines(run, 7, "start,duration\n"))

@@ -1,4 +1,4 @@
-#include "sim/kernel/timers.hpp"
+#include "sim/kernel/timer_set.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,17 +9,17 @@
 #include <vector>
 
 namespace nines::sim {
-namespace timers_test {
+namespace timer_set_test {
 
-TEST(Timers, NoneIsDueAtFirst) {
-  for (const std::size_t timers : {0U, 1U, 5U}) EXPECT_EQ(Timers(timers).first().due, never);
+TEST(TimerSet, NoneIsDueAtFirst) {
+  for (const std::size_t timers : {0U, 1U, 5U}) EXPECT_EQ(TimerSet(timers).first().due, never);
 }
 
 // There are few distinct instants, so that many timers are due together.
-TEST(Timers, TheFirstIsTheEarliestWithTheLowestNumber) {
+TEST(TimerSet, TheFirstIsTheEarliestWithTheLowestNumber) {
   std::mt19937 draw(7);
   for (std::uint32_t size = 1; size <= 40; ++size) {
-    Timers timers(size);
+    TimerSet timers(size);
     std::vector<Instant> due(size, never);
     for (int step = 0; step < 500; ++step) {
       const auto number = static_cast<std::uint32_t>(draw() % size);
@@ -33,5 +33,5 @@ TEST(Timers, TheFirstIsTheEarliestWithTheLowestNumber) {
   }
 }
 
-}  // namespace timers_test
+}  // namespace timer_set_test
 }  // namespace nines::sim

@@ -13,7 +13,7 @@
 namespace nines::sim {
 
 // The timers are numbered from 0. Among timers that are due at the same instant, the lowest number is first.
-class Timers {
+class TimerSet {
  public:
   struct Timer {
     Instant due;
@@ -21,7 +21,7 @@ class Timers {
   };
 
   // No timer is set at first.
-  explicit Timers(std::size_t timers)
+  explicit TimerSet(std::size_t timers)
       : tree_(2 * std::bit_ceil(std::max<std::size_t>(1, timers)), make_key(never, 0, 0)) {}
 
   // The next timer. It is due `never` if none is set.
