@@ -183,6 +183,9 @@ defaults:
     default: "false"
   - keys: ["/compose/volumes/*/driver"]
     default: local
+  - keys: ["/compose/services/#/environment/kafka*autocreatetopicsenable", "/compose/services/#/environment/kafka*deletetopicenable",
+           /kafka/spec/kafka/config/deletetopicenable]   # Kafka's "Broker Configs"
+    default: "true"
   - keys: [/values/elasticsearch/image/repository]   # Only Bitnami's chart has this key.
     default: bitnami/elasticsearch
 
@@ -263,11 +266,18 @@ safeToRaise:
   - keys: ["*/jetstream/maxfile*", "*quotabackendbytes", "/compose/services/#/ulimits"]   # NATS, etcd, Compose
     why: it only adds headroom
 
+# If a rule has `safe`, it holds only for these values, and only for a key that was absent.
 safeToAdd:
   - keys: ["*/priorityclassname"]
     why: a priority makes an eviction less likely
   - keys: ["/compose/services/#/ports", "*/containers/#/ports"]
     why: it only opens a port
+  - keys: ["/compose/services/#/restart"]
+    safe: [on-failure]
+    why: Docker restarts the service after a crash
+  - keys: ["/compose/services/#/extrahosts"]
+    safe: ["host.docker.internal:host-gateway", "host.docker.internal=host-gateway"]
+    why: it only gives the container a name for its host
 
 # These settings do not reach the brokers' data, quorum or capacity. For Camunda's chart, tests/real/helm_gate checks that with Helm.
 unrelated:
@@ -277,7 +287,8 @@ unrelated:
     why: it does not reach the brokers
   - keys: [/values/global/identity, /values/global/security, /values/global/secrets, /values/global/license]
     why: it concerns logins, users or permissions
-  - keys: [/kafkauser, /user, /permission, /topicpermission, /kafka/spec/kafka/authorization, /kafka/spec/clientsca]
+  - keys: [/kafkauser, /user, /permission, /topicpermission, /kafka/spec/kafka/authorization, /kafka/spec/clientsca,
+           "*/zeebeclientid", "*/zeebeclientsecret"]
     why: it concerns logins, users or permissions
   - keys: [/ingress, /ingressroute, /ingressroutetcp, /httproute, /grpcroute, /tcproute, /tlsroute, /route, /dnsendpoint, /values/global/ingress,
            /values/global/gateway, /values/global/host, /kafka/spec/kafka/listeners, "/kafka/spec/kafka/template/external*",
@@ -293,9 +304,12 @@ unrelated:
   - keys: ["/compose/services/#/healthcheck", "/compose/services/#/dependson"]
     except: ["*/dependson/*condition"]   # A condition that is never met keeps the brokers from starting.
     why: it changes only the order in which Compose starts the services
-  - keys: ["/compose/services/#/expose", "*groupinitialrebalancedelayms", "*advertiseclienturls"]
+  - keys: ["/compose/services/#/expose", "*groupinitialrebalancedelayms", "*advertiseclienturls", "*/zeebegatewaynetworkhost",
+           "*/zeebegatewaynetworkport"]
     why: it changes only how clients reach the cluster
-  - keys: ["*/env/tz", "*/environment/tz", "/compose/services/#/logging", "/compose/services/#/tty"]
+  - keys: ["*confluentmetricsreporter*", "*confluentsupport*"]   # Not metric.reporters: a missing class stops the broker.
+    why: it changes only the monitoring
+  - keys: ["*/env/tz", "*/environment/tz", "/compose/services/#/logging", "/compose/services/#/tty", "/compose/services/#/stdinopen"]
     why: it changes only the messages that the program logs
   # Operators, meshes, autoscalers and the tools of GitOps and backups act on theirs.
   - keys: ["*/metadata/annotations", "*/podannotations", "*/template/metadata/labels", "*/pod/metadata/labels", "*/podlabels"]

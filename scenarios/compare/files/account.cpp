@@ -143,13 +143,15 @@ class Accountant {
     if (auto reason = why_image_is_harmless(one, files())) return reason;
     if (is_declared_for_others(one)) return "it belongs to another service";
     if (is_removed_monitoring(one)) return "it changes only the monitoring";
-    if (auto reason = why_unrelated_in_compose(one, files())) return reason;
+    if (auto reason = why_unrelated_in_compose(one, files(), new_reach_.bystanders)) return reason;
     if (is_detail_of_client(one)) return "the service is only a client of the cluster";
     if (only_creates_topics(one)) return "the service only creates topics";
+    if (extends_list_of_topics(one, brokers_in(one))) return "it only creates topics";
     if (keeps_cluster_connected(one, files(), old_reach_, new_reach_))
       return "the cluster's services still share a network";
     if (changes_only_client_listeners(one, files(), brokers_in(one)))
       return "it changes only how clients reach the cluster";
+    if (auto reason = why_unrelated_in_kafka(one, files())) return reason;
     // The logins and the ports of a store are part of the brokers' connection to it.
     const bool is_of_store = old_reach_.stores.contains(one.part()) || new_reach_.stores.contains(one.part());
     if (is_of_store && rule_for(change_rules().unrelated, one.key) == nullptr) return std::nullopt;
@@ -220,7 +222,7 @@ class Accountant {
     };
     const bool has_one_broker = most_brokers_ <= 1 && std::ranges::count_if(head_.servers, is_server) == 1;
     return is_client &&
-           adds_only_topics(one, after_, has_one_broker ? BrokerCount::one : BrokerCount::several);
+           adds_only_topics(one, files(), has_one_broker ? BrokerCount::one : BrokerCount::several);
   }
 
   // How many brokers the cluster of the changed service has.

@@ -87,6 +87,15 @@ bool has_compatible_minors(const RawDifference& one, const RawTree& root) {
          has_container_of_product(tree_below(one.find_in(root, 4), {"containers"}));
 }
 
+// From 3.5 on, ZooKeeper's release notes ask for no upgrade procedure. We have read this only in quotations.
+// Confluent's images use the numbers of its platform, which contains ZooKeeper 3.5 or later from 6.0 on.
+bool is_recent_zookeeper(const RawDifference& one, const RawTree& root, const std::vector<int>& release) {
+  const std::string name =
+      image_of(only_value(tree_below(one.find_in(root, 1), {"repository"})).value_or("")).name;
+  if (name == "cp-zookeeper") return release >= std::vector{6};
+  return name == "zookeeper" && release >= std::vector{3, 5, 5} && release < std::vector{4};
+}
+
 // Another digest of the tag "8.9" may be an earlier patch.
 bool may_refuse_earlier_patch(const RawDifference& one, const RawTree& root) {
   const auto repository = only_value(tree_below(one.find_in(root, 1), {"repository"}));
@@ -120,7 +129,8 @@ std::optional<std::string> why_tag_is_harmless(const RawDifference& one, const C
   if (is.numbers < was.numbers || is.numbers[0] != was.numbers[0]) return std::nullopt;
   if (is.numbers == was.numbers) return "it is another build of the same release";
   if (is.numbers[1] == was.numbers[1]) return "it is a later patch of the same release";
-  if (is.numbers[0] > 0 && has_compatible_minors(one, files.after))
+  if (is.numbers[0] > 0 &&
+      (has_compatible_minors(one, files.after) || is_recent_zookeeper(one, files.after, was.numbers)))
     return "it is a later minor release, and the service is not a broker";
   return std::nullopt;
 }

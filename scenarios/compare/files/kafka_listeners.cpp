@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include "scenarios/import/values.hpp"
 
@@ -93,6 +94,21 @@ struct KafkaListeners {
     return std::ranges::count(own, name) > 0 ? ':' + name : "";
   }
 
+  std::vector<std::string> between_servers() const {
+    std::vector<std::string> names{between_brokers};
+    for (const auto& [name, entry] : of_controllers) names.push_back(name);
+    return names;
+  }
+
+  // A variable in an address may stand for any port.
+  bool may_use_port(const std::string& port) const {
+    std::string addresses = quorum;
+    for (const ByListener* list : {&bound, &advertised})
+      for (const auto& [name, entry] : *list) addresses += entry;
+    return port.find_first_not_of("0123456789") != std::string::npos ||
+           addresses.find(":$") != std::string::npos || addresses.find(':' + port) != std::string::npos;
+  }
+
   // Confluent's image binds the advertised listeners if no others are given.
   bool can_start() const {
     const ByListener& sockets = bound.empty() ? advertised : bound;
@@ -112,7 +128,64 @@ bool is_about_listeners(const RawDifference& one) {
                              [&](const char* setting) { return is_variable_of(word, setting); });
 }
 
+// "KAFKA_CFG_SSL_CLIENT_AUTH" gives "sslclientauth". It is empty if the key is no variable of Kafka.
+std::string setting_of_variable(const RawDifference& one) {
+  if (!one.key.starts_with("/compose/services/#/environment/") || one.steps.size() != 3) return "";
+  const std::string word = word_of_key(one.steps.back());
+  for (const std::string_view prefix : {"kafkacfg", "kafka"})
+    if (word.starts_with(prefix)) return word.substr(prefix.size());
+  return "";
+}
+
+// A setting such as ssl.keystore.location applies to every listener with that protocol. One that begins with
+// listener.name.NAME applies only to that listener.
+bool may_apply_to(const std::string& setting, const std::string& listener, const KafkaListeners& listeners) {
+  if (setting.starts_with("listenername")) return setting.starts_with("listenername" + word_of_key(listener));
+  const std::string protocol = listeners.protocol_of(listener);
+  return protocol.empty() || protocol.find('$') != std::string::npos ||
+         protocol.find(setting.starts_with("ssl") ? "ssl" : "sasl") != std::string::npos;
+}
+
+bool secures_only_clients(const RawDifference& one, const KafkaListeners& was, const KafkaListeners& is) {
+  const std::string setting = setting_of_variable(one);
+  const auto is_about = [&](const char* protocol) {
+    return setting.starts_with(protocol) ||
+           (setting.starts_with("listenername") && setting.find(protocol) != std::string::npos);
+  };
+  if (!is_about("ssl") && !is_about("sasl")) return false;
+  for (const KafkaListeners* side : {&was, &is})
+    for (const std::string& listener : side->between_servers())
+      if (may_apply_to(setting, listener, *side)) return false;
+  // Kafka does not start if one of its listeners lacks a setting.
+  const auto needs_it = [&](const auto& listener) { return may_apply_to(setting, listener.first, is); };
+  return !one.is.empty() || std::ranges::none_of(is.bound.empty() ? is.advertised : is.bound, needs_it);
+}
+
+// A published port is written as "HOST:CONTAINER", and may begin with an address.
+bool publishes_other_port(const RawValue& value, const KafkaListeners& listeners) {
+  std::istringstream stream(value.text);
+  for (std::string part; std::getline(stream, part, ':');)
+    if (part.find('.') == std::string::npos && listeners.may_use_port(part)) return false;
+  return true;
+}
+
 }  // namespace
+
+std::optional<std::string> why_unrelated_in_kafka(const RawDifference& one, const ComparedFiles& files) {
+  if (!files.before.children.contains(one.part()) || !files.after.children.contains(one.part()))
+    return std::nullopt;
+  const KafkaListeners was(files.before.children.at(one.part())), is(files.after.children.at(one.part()));
+  if (!was.is_complete || !is.is_complete || !is.can_start()) return std::nullopt;
+  if (secures_only_clients(one, was, is)) return "it secures only the listeners for clients";
+  const bool shares_ports = tree_below(&files.after.children.at(one.part()), {"networkmode"}) != nullptr;
+  const auto is_taken = [&](const RawValue& port) { return shares_ports || is.may_use_port(port.text); };
+  if (setting_of_variable(one) == "jmxport" && std::ranges::none_of(one.is, is_taken))
+    return "it changes only the monitoring";
+  const auto is_other = [&](const RawValue& value) { return publishes_other_port(value, is); };
+  if (one.key == "/compose/services/#/ports/" && std::ranges::all_of(one.was, is_other))
+    return "no listener of Kafka uses the port";
+  return std::nullopt;
+}
 
 bool changes_only_client_listeners(const RawDifference& one, const ComparedFiles& files,
                                    BrokerCount brokers) {

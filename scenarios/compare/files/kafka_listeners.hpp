@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
 
 #include "scenarios/compare/files/raw_differences.hpp"
 
@@ -13,5 +15,9 @@ enum class BrokerCount : std::uint8_t { one, several };
 // servers as they are, and results in listeners with which Kafka can start. A single broker needs only the
 // listener of its controller.
 bool changes_only_client_listeners(const RawDifference& one, const ComparedFiles& files, BrokerCount brokers);
+
+// Why a setting for TLS, SASL or JMX, or a published port, does not concern the traffic between the servers.
+// Nothing if it may.
+std::optional<std::string> why_unrelated_in_kafka(const RawDifference& one, const ComparedFiles& files);
 
 }  // namespace nines::scenarios

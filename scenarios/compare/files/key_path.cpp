@@ -64,7 +64,8 @@ std::optional<std::string> only_value(const RawTree* tree) {
 std::optional<std::string> value_or_default(const KeyPath& path, const RawTree& root) {
   if (const RawTree* tree = path.find_in(root)) return only_value(tree);
   const ChangeRule* rule = rule_for(change_rules().defaults, path.key);
-  return rule == nullptr || may_be_patch(path, root) ? std::nullopt : std::optional(rule->usual);
+  if (rule == nullptr || may_be_patch(path, root) || may_be_set_elsewhere(path, root)) return std::nullopt;
+  return rule->usual;
 }
 
 bool contains_text(const RawTree* tree, const std::string& text) {
@@ -87,6 +88,15 @@ bool may_be_patch(const KeyPath& path, const RawTree& root) {
     return true;
   const bool is_workload = part->word == "statefulset" || part->word == "deployment";
   return is_workload && tree_below(part, {"spec", "selector"}) == nullptr;
+}
+
+bool may_be_set_elsewhere(const KeyPath& path, const RawTree& root) {
+  if (!path.key.starts_with("/compose/services/")) return false;
+  const RawTree* service = path.find_in(root, path.steps.size() - 1);
+  if (tree_below(service, {"extends"}) != nullptr) return true;
+  return path.key.starts_with("/compose/services/#/environment/") &&
+         (tree_below(service, {"envfile"}) != nullptr ||
+          contains_text(tree_below(service, {"volumes"}), ".properties"));
 }
 
 }  // namespace nines::scenarios

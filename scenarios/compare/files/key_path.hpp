@@ -36,4 +36,7 @@ bool contains_text(const RawTree* tree, const std::string& text);
 // Whether the resource at `path` may be a patch. A missing key then has the value of another file.
 bool may_be_patch(const KeyPath& path, const RawTree& root);
 
+// Whether the key at `path` belongs to a Compose service that may also get this setting from another file.
+bool may_be_set_elsewhere(const KeyPath& path, const RawTree& root);
+
 }  // namespace nines::scenarios

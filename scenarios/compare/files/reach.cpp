@@ -1,6 +1,7 @@
 #include "scenarios/compare/files/reach.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <map>
 #include <utility>
@@ -20,13 +21,14 @@ struct PartFacts {
   Kind kind = Kind::other;
   bool has_image = false;
   bool is_of_cluster = false;
+  bool is_client = false;  // It uses a product's image only to run the command-line client.
   bool is_store = false;
   bool is_search_engine = false;
   const KnownProduct* product = nullptr;  // The product whose image the part runs.
   std::set<std::string> names{};  // Its own name, and those of its volumes and of the pods that it selects.
   std::set<std::string> mentions{};  // The words in its values that can make another part one of the cluster.
   std::set<std::string> other_mentions{};
-  std::set<std::string> networks{};  // Those that are written as keys.
+  std::set<std::string> networks{};  // The Compose networks that the part joins.
 };
 
 PartFacts::Kind kind_of_part(const std::string& key, const std::string& word) {
@@ -41,11 +43,25 @@ void add_mentions(const std::string& text, std::set<std::string>& mentions) {
   mentions.insert(text);
   std::string word;
   for (const char c : text + ' ') {
-    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' || c == '_')
+    // The hyphen in "${HOST:-store}" is no part of the name.
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0 || (c == '-' && !word.empty()) || c == '_')
       word += c;
     else if (!word.empty())
       mentions.insert(std::exchange(word, {}));
   }
+}
+
+bool is_certificate_file(const std::string& path) {
+  return std::ranges::any_of(std::array{".jks", ".p12", ".pem", ".crt", ".key"},
+                             [&](const char* ending) { return path.ends_with(ending); });
+}
+
+// Many services read the host's time zone, or the brokers' certificates. That does not make them a part of the
+// cluster. A service that can write to a folder of certificates may be the one that issues them.
+bool only_reads_shared_files(const std::string& mount) {
+  const bool is_read_only = mount.ends_with(":ro") || mount.find(":ro,") != std::string::npos;
+  return is_certificate_file(mount.substr(0, mount.find(':'))) ||
+         (is_read_only && (mount.starts_with("/etc/") || mounts_certificates(mount)));
 }
 
 // `above` is the word of the tree's parent.
@@ -56,11 +72,12 @@ void collect_facts(const RawTree& tree, const std::string& above, const KeyPath&
   const bool is_alias = tree.word == "hostname" || tree.word == "containername" || tree.word == "aliases";
   const bool counts = tree.values.empty() || mentions == Mentions::all || !why_unrelated(path);
   for (const RawValue& value : tree.values) {
-    add_mentions(value.text, counts ? part.mentions : part.other_mentions);
-    // Many services read the host's time zone or certificates. That does not make them a part of the cluster.
-    const bool is_shared_by_host = value.text.starts_with("/etc/") && value.text.ends_with(":ro");
+    // A network often has the name of the project's main service, but joining it does not refer to that service.
+    const bool is_network = path.key == "/compose/services/#/networks/";
+    add_mentions(value.text, is_network ? part.networks : counts ? part.mentions : part.other_mentions);
+    const bool only_reads = is_volume && only_reads_shared_files(value.text);
     if (is_volume || is_alias || above == "selector")
-      (is_shared_by_host ? part.mentions : part.names).insert(value.text.substr(0, value.text.find(':')));
+      (only_reads ? part.mentions : part.names).insert(value.text.substr(0, value.text.find(':')));
     if (above == "image" && tree.word == "repository") {
       part.has_image = true;
       const Software software = software_of_image(image_of(value.text));
@@ -111,6 +128,42 @@ bool may_use_search_engine(const std::vector<PartFacts>& parts, const std::vecto
   return !are_products_known(parts, servers) || std::ranges::any_of(parts, is_of_camunda);
 }
 
+// The tree of a command has a blank value for each argument that contains a blank.
+std::string first_word_of(const RawTree* command) {
+  if (command != nullptr)
+    for (const RawValue& value : command->values)
+      if (value.text != " ") return value.text;
+  return "";
+}
+
+// Redpanda's image runs rpk, which is the client and also starts the server.
+bool runs_rpk_as_client(const RawTree& service) {
+  const RawTree *command = tree_below(&service, {"command"}),
+                *entrypoint = tree_below(&service, {"entrypoint"});
+  const auto runs = [&](const char* text) {
+    return contains_text(command, text) || contains_text(entrypoint, text);
+  };
+  const bool has_subcommand =
+      entrypoint == nullptr &&
+      std::ranges::count(std::array{"acl", "cluster", "security", "topic"}, first_word_of(command)) > 0;
+  return (has_subcommand || runs("rpk")) && !runs("start") && !runs(".sh");
+}
+
+// A server can run the client too, but then it has a port, or another service names it.
+bool runs_only_client(const PartFacts& part, const RawTree& service, const std::vector<PartFacts>& parts) {
+  const auto runs = [&](const std::string& client) {
+    return contains_text(tree_below(&service, {"command"}), client) ||
+           contains_text(tree_below(&service, {"entrypoint"}), client);
+  };
+  const auto names_it = [&](const PartFacts& other) {
+    return &other != &part && other.mentions.contains(name_of_part(part.key));
+  };
+  return part.product != nullptr && service.word == compose_service_word &&
+         (std::ranges::any_of(change_rules().client_commands, runs) || runs_rpk_as_client(service)) &&
+         tree_below(&service, {"ports"}) == nullptr && !contains_text(&service, "listen") &&
+         std::ranges::none_of(parts, names_it);
+}
+
 std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std::string>& servers,
                                       Mentions mentions) {
   std::vector<PartFacts> parts;
@@ -130,12 +183,16 @@ std::vector<PartFacts> facts_of_parts(const RawTree& root, const std::vector<std
                                rule_for(change_rules().configure_no_program, pattern_key) == nullptr;
     part.is_of_cluster = part.is_of_cluster || is_unknown_program || may_configure;
   }
+  for (PartFacts& part : parts)
+    part.is_client =
+        mentions == Mentions::of_subject && runs_only_client(part, root.children.at(part.key), parts);
   if (mentions == Mentions::all || may_use_search_engine(parts, servers))
     for (PartFacts& part : parts) part.is_of_cluster = part.is_of_cluster || part.is_search_engine;
   return parts;
 }
 
-// What a part of the cluster names is a part of the cluster too.
+// What a part of the cluster names is a part of the cluster too. The exception is a program that only a
+// client names, because the brokers do not depend on it.
 void follow_mentions(std::vector<PartFacts>& parts) {
   std::map<std::string, std::vector<PartFacts*>> by_name;
   std::vector<const PartFacts*> todo;
@@ -147,24 +204,12 @@ void follow_mentions(std::vector<PartFacts>& parts) {
     const PartFacts* part = todo.back();
     todo.pop_back();
     for (const std::string& word : part->mentions)
-      for (PartFacts* named : std::exchange(by_name[word], {}))
+      std::erase_if(by_name[word], [&](PartFacts* named) {
+        if (part->is_client && named->kind == PartFacts::Kind::program) return false;
         if (!std::exchange(named->is_of_cluster, true)) todo.push_back(named);
+        return true;
+      });
   }
-}
-
-// A server can run the client too, but then it has a port, or another service names it.
-bool runs_only_client(const PartFacts& part, const RawTree& service, const std::vector<PartFacts>& parts) {
-  const auto runs = [&](const std::string& client) {
-    return contains_text(tree_below(&service, {"command"}), client) ||
-           contains_text(tree_below(&service, {"entrypoint"}), client);
-  };
-  const auto names_it = [&](const PartFacts& other) {
-    return &other != &part && other.mentions.contains(name_of_part(part.key));
-  };
-  return part.product != nullptr && service.word == compose_service_word &&
-         std::ranges::any_of(change_rules().client_commands, runs) &&
-         tree_below(&service, {"ports"}) == nullptr && !contains_text(&service, "listen") &&
-         std::ranges::none_of(parts, names_it);
 }
 
 // A mount of a single file, such as "./shop.yml:/etc/shop.yml", holds no data of a server.
@@ -196,6 +241,14 @@ bool serves_cluster(const std::string& repository) {
          std::ranges::any_of(change_rules().supporting_images, is_in_name);
 }
 
+bool mounts_certificates(const std::string& mount) {
+  std::string source = mount.substr(0, mount.find(':'));
+  if (source.ends_with('/')) source.pop_back();
+  const std::string name = source.substr(source.rfind('/') + 1);
+  return is_certificate_file(name) ||
+         std::ranges::count(std::array{"certs", "certificates", "ssl", "tls"}, name) > 0;
+}
+
 BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& servers, Mentions mentions) {
   BrokerReach reach;
   collect_selected_labels(root, reach.selected_labels);
@@ -204,7 +257,7 @@ BrokerReach reach_of(const RawTree& root, const std::vector<std::string>& server
   std::set<std::string> mentioned;
   for (const PartFacts& part : parts) {
     if (part.is_store) reach.stores.insert(part.key);
-    if (runs_only_client(part, root.children.at(part.key), parts)) reach.clients.insert(part.key);
+    if (part.is_client) reach.clients.insert(part.key);
     if (part.is_of_cluster && part.kind == PartFacts::Kind::program)
       for (const auto* names : {&part.mentions, &part.other_mentions, &part.networks})
         reach.used_names.insert(names->begin(), names->end());

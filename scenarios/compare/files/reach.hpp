@@ -25,6 +25,9 @@ struct BrokerReach {
 bool runs_product(const std::string& repository);    // Whether the image is that of a known product.
 bool serves_cluster(const std::string& repository);  // Also true for its stores and its tools.
 
+// Whether the source of a Compose mount is named as certificates are, such as "./certs" or "./broker.jks".
+bool mounts_certificates(const std::string& mount);
+
 // Which mentions make a program a part of the cluster. One for logins or for the order of starts is not of the
 // gate's subject.
 enum class Mentions : std::uint8_t { of_subject, all };

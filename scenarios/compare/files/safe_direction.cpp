@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <set>
+#include <sstream>
 #include <utility>
 #include <vector>
 
@@ -84,6 +85,34 @@ std::optional<std::string> why_value_is_safe(const RawDifference& one, const Com
   return is_safe(files.after) && !may_run_once ? std::optional(rule->why) : std::nullopt;
 }
 
+std::optional<std::string> why_addition_is_safe(const RawDifference& one, const ComparedFiles& files) {
+  const ChangeRule* rule = rule_for(change_rules().safe_to_add, one.key);
+  if (rule == nullptr || !one.was.empty()) return std::nullopt;
+  if (rule->safe.empty()) return rule->why;
+  const auto is_listed = [&](const RawValue& value) {
+    return std::ranges::count(rule->safe, value.text) > 0;
+  };
+  const bool is_first = !one.is_of_whole_part() && one.find_in(files.before) == nullptr &&
+                        !may_be_set_elsewhere(one, files.before);
+  return is_first && std::ranges::all_of(one.is, is_listed) ? std::optional(rule->why) : std::nullopt;
+}
+
+// Kafka's brokers are often super users themselves, so none may be removed.
+bool only_adds_super_users(const RawDifference& one, const ComparedFiles& files) {
+  if (!one.key.ends_with("superusers/") || one.was.size() > 1 || one.is.size() != 1) return false;
+  // A value in a later file replaces the earlier one.
+  if (one.was.empty())
+    return one.find_in(files.before) == nullptr && !may_be_set_elsewhere(one, files.before) &&
+           one.key.starts_with("/compose/services/#/environment/");
+  const auto users_in = [](const RawValue& list) {
+    std::set<std::string> users;
+    std::istringstream stream(list.text);
+    for (std::string user; std::getline(stream, user, ';');) users.insert(user);
+    return users;
+  };
+  return std::ranges::includes(users_in(one.is.front()), users_in(one.was.front()));
+}
+
 // Whether a selector only has values that name the resource or its pods.
 bool selects_only(const RawTree& selector, const std::set<std::string>& own_names) {
   const auto is_own = [&](const RawValue& value) {
@@ -140,8 +169,8 @@ bool finishes_upgrade(const RawDifference& one, const ComparedFiles& files) {
 std::optional<std::string> why_safe_direction(const RawDifference& one, const ComparedFiles& files) {
   if (auto reason = why_more_is_safe(one, files)) return reason;
   if (auto reason = why_value_is_safe(one, files)) return reason;
-  const ChangeRule* added = rule_for(change_rules().safe_to_add, one.key);
-  if (added != nullptr && one.was.empty()) return added->why;
+  if (auto reason = why_addition_is_safe(one, files)) return reason;
+  if (only_adds_super_users(one, files)) return "it only adds super users";
   if (is_new_replicated_topic(one, files)) return "it is new, and has several replicas";
   if (is_first_preference_to_spread(one, files)) return "it only prefers to keep the pods apart";
   if (finishes_upgrade(one, files)) return "it finishes an upgrade, which then cannot be undone";

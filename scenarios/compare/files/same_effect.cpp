@@ -6,6 +6,7 @@
 
 #include "scenarios/compare/files/change_rules.hpp"
 #include "scenarios/compare/files/value_rules.hpp"
+#include "scenarios/compare/files/variable_changes.hpp"
 #include "scenarios/import/helm/chart_version.hpp"
 #include "scenarios/text/release.hpp"
 
@@ -160,6 +161,7 @@ bool SameEffect::is_default_of_chart(const RawDifference& one) const {
 std::optional<std::string> SameEffect::reason_for(const RawDifference& one) const {
   if (is_other_notation(one)) return "it is the same amount";
   if (is_default(one, files_)) return "the value is the default";
+  if (keeps_value_with_variables(one, files_)) return "the variables give the same value";
   if (is_empty_section(one, files_)) return "the section is empty";
   if (is_later_api_version(one)) return "it is the same resource in a later version of its API";
   if (is_ignored(one, files_.head)) return "this release ignores it";

@@ -1,6 +1,8 @@
 #include "scenarios/compare/files/subject.hpp"
 
 #include <algorithm>
+#include <array>
+#include <sstream>
 
 #include "scenarios/compare/files/change_rules.hpp"
 #include "scenarios/compare/files/image_changes.hpp"
@@ -112,13 +114,49 @@ bool is_of_other_database(const RawDifference& one, const RawTree& before, const
 }
 
 // "127.0.0.1:4000:2379/tcp" publishes the port 2379 of the container.
-bool publishes_client_port(const RawValue& value) {
-  const std::string port = value.text.substr(value.text.rfind(':') + 1);
-  return std::ranges::count(change_rules().client_ports, port.substr(0, port.find('/'))) > 0;
+// Redpanda's flags name further ports for clients.
+bool publishes_client_port(const RawValue& value, const RawTree* service) {
+  std::string port = value.text.substr(value.text.rfind(':') + 1);
+  port = port.substr(0, port.find('/'));
+  const auto listens_there = [&](const char* flag) {
+    const std::string addresses = only_value(tree_below(service, {"command", flag})).value_or("") + ',';
+    return addresses.find(':' + port + ',') != std::string::npos;
+  };
+  return std::ranges::count(change_rules().client_ports, port) > 0 ||
+         std::ranges::any_of(std::array{"kafkaaddr", "pandaproxyaddr", "schemaregistryaddr"}, listens_there);
 }
 
-// Other services reach a container by its name, but also by the name of its service.
-bool has_unused_container_name(const RawDifference& one, const RawTree& after) {
+// The first certificates of a service cannot replace any that its peers rely on. The settings that use them
+// are compared separately.
+bool mounts_first_certificates(const RawDifference& one, const RawTree& before) {
+  const auto had = [&](const char* text) { return contains_text(one.find_in(before, 1), text); };
+  const auto is_of_certificates = [](const RawValue& mount) {
+    const std::string target = mount.text.substr(mount.text.find(':') + 1);
+    return mounts_certificates(mount.text) && contains_any(target, {"cert", "ssl", "tls", "secrets"}) &&
+           !contains_any(target, {"data", "/lib/"});
+  };
+  return one.key == "/compose/services/#/volumes/" && one.was.empty() &&
+         std::ranges::all_of(one.is, is_of_certificates) &&
+         std::ranges::none_of(std::array{"cert", "ssl", "tls", "secret"}, had);
+}
+
+// Camunda chooses its way of logging in with a Spring profile, such as "identity-auth".
+bool changes_only_login_profiles(const RawDifference& one) {
+  if (!one.key.ends_with("/springprofilesactive/") || one.was.size() != 1 || one.is.size() != 1) return false;
+  const auto other_profiles = [](const RawValue& list) {
+    std::vector<std::string> profiles;
+    std::istringstream stream(list.text);
+    for (std::string profile; std::getline(stream >> std::ws, profile, ',');)
+      if (profile != "auth" && !profile.ends_with("-auth")) profiles.push_back(profile);
+    return profiles;
+  };
+  return other_profiles(one.was.front()) == other_profiles(one.is.front());
+}
+
+// Other services reach a container by its name, but also by the name of its service. A name that only other
+// applications use is part of how clients reach the cluster.
+bool has_unused_container_name(const RawDifference& one, const RawTree& after,
+                               const std::set<std::string>& bystanders) {
   const RawTree* service = one.find_in(after, 1);
   if (tree_below(service, {"scale"}) != nullptr || tree_below(service, {"deploy", "replicas"}) != nullptr)
     return false;  // Several containers cannot have one name.
@@ -126,6 +164,8 @@ bool has_unused_container_name(const RawDifference& one, const RawTree& after) {
   const auto is_name_of_service = [&](const RawValue& value) { return value.text == name; };
   const auto is_in_use = [&](const RawValue& value) {
     return std::ranges::any_of(after.children, [&](const auto& part) {
+      if (bystanders.contains(part.first))
+        return only_value(tree_below(&part.second, {"containername"})) == value.text;
       return std::ranges::any_of(part.second.children, [&](const auto& child) {
         const bool is_this_key = part.first == one.part() && child.first == one.steps.back();
         return !is_this_key && contains_text(&child.second, lowered(value.text));
@@ -175,17 +215,24 @@ std::optional<std::string> why_unrelated(const RawDifference& one, const RawTree
   if (is_of_sidecar(one, before, after)) return "it belongs to another service";
   if (is_volume_of_sidecars(one, before, after)) return "it belongs to another service";
   if (is_of_other_database(one, before, after)) return "it belongs to another service";
+  if (changes_only_login_profiles(one)) return "it concerns logins, users or permissions";
   return may_hide_command(one) ? std::nullopt : why_unrelated(one);
 }
 
-std::optional<std::string> why_unrelated_in_compose(const RawDifference& one, const ComparedFiles& files) {
+std::optional<std::string> why_unrelated_in_compose(const RawDifference& one, const ComparedFiles& files,
+                                                    const std::set<std::string>& bystanders) {
   // Without the brokers, the files are only a part of the project.
   if (one.is_of_whole_part() || files.head.servers.empty()) return std::nullopt;
+  const auto is_for_clients = [&](const RawValue& port) {
+    return publishes_client_port(port, one.find_in(files.before, 1));
+  };
   if (one.key == "/compose/services/#/ports/" && !one.was.empty() &&
-      std::ranges::all_of(one.was, publishes_client_port))
+      std::ranges::all_of(one.was, is_for_clients))
     return "it changes only how clients reach the cluster";
-  if (one.key == "/compose/services/#/containername/" && has_unused_container_name(one, files.after))
-    return "no other setting uses the container's name";
+  if (one.key == "/compose/services/#/containername/" &&
+      has_unused_container_name(one, files.after, bystanders))
+    return "the cluster does not use the container's name";
+  if (mounts_first_certificates(one, files.before)) return "it only makes certificates available";
   const bool is_condition =
       one.key.starts_with("/compose/services/#/dependson/") && one.key.ends_with("/condition/");
   if (is_condition && waits_for_checked_service(one, files))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "scenarios/compare/files/raw_differences.hpp"
@@ -16,6 +17,8 @@ std::optional<std::string> why_unrelated(const RawDifference& one, const RawTree
                                          const RawTree& after);
 
 // The same for the keys of a Compose service that depend on the other services. It also holds for a store.
-std::optional<std::string> why_unrelated_in_compose(const RawDifference& one, const ComparedFiles& files);
+// `bystanders` are those of the new files: see BrokerReach.
+std::optional<std::string> why_unrelated_in_compose(const RawDifference& one, const ComparedFiles& files,
+                                                    const std::set<std::string>& bystanders);
 
 }  // namespace nines::scenarios

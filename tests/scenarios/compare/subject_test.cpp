@@ -534,4 +534,165 @@ TEST(GateSubject, AnotherNotationOfAServiceOrAResourceHasNoEffect) {
                           {etcd, "apps/v1", "apps/v2"}});
 }
 
+TEST(GateSubject, AVariableMayBeRewrittenIfItGivesTheSameValueInEveryEnvironment) {
+  const auto server = [](const std::string& image, const std::string& value) {
+    return "services: {keys: {image: '" + image + "', environment: {ETCD_NAME: '" + value + "', B: '${SHARED:-a}'}}}";
+  };
+  const auto of_value = [&](const char* was, const char* is) { return gravest(server("etcd:v3.6.4", was), server("etcd:v3.6.4", is)); };
+  const auto of_image = [&](const char* was, const char* is) { return gravest(server(was, "a"), server(is, "a")); };
+  EXPECT_EQ(of_value("a:1", "${MEMBER:-a}:1"), minor);
+  EXPECT_EQ(of_value("${MEMBER:?Set it}", "${MEMBER:?Name the member}"), minor);
+  EXPECT_EQ(of_value("${MEMBER:-a}", "${MEMBER:?}"), minor);
+  EXPECT_EQ(of_value("a", "${MEMBER:-b}"), may_matter);
+  EXPECT_EQ(of_value("a", "${MEMBER:?}"), may_matter);
+  EXPECT_EQ(of_value("a", "${SHARED:-a}"), may_matter);
+  EXPECT_EQ(of_value("a", "${HOSTNAME:-a}"), may_matter);
+  EXPECT_EQ(of_value("${MEMBER:-a}", "a"), may_matter);
+  EXPECT_EQ(of_value("${MEMBER:-a}", "${OTHER:-a}"), may_matter);
+  EXPECT_EQ(of_value("${MEMBER:-a}", "${MEMBER-a}"), may_matter);
+  EXPECT_EQ(of_value("${MEMBER}", "${MEMBER:-a}"), may_matter);
+  EXPECT_EQ(of_value("$$MEMBER", "$MEMBER"), may_matter);
+  EXPECT_EQ(of_image("etcd:v3.6.4", "${IMAGE:-etcd:v3.6.4}"), minor);
+  EXPECT_EQ(of_image("etcd:${TAG}", "etcd:${TAG:-v3.6.4}"), minor);
+  EXPECT_EQ(of_image("etcd:v${TAG:?}", "etcd:${TAG:-latest}"), may_matter);
+  EXPECT_EQ(gravest(server("etcd:v3.6.4", "a"), server("etcd:v3.6.4", "${MEMBER:-a}"), Caution::all_changes), may_matter);
+}
+
+TEST(GateSubject, ANewVariableGetsItsValueFromTheEnvFile) {
+  const auto source_of = [](const std::string& value, const std::string& variables) {
+    Inputs inputs{.scenario = {"compose.yaml", "services: {keys: {image: 'etcd:v3.6.4', environment: {ETCD_NAME: '" + value + "'}}}"}};
+    inputs.reader = [variables](const std::string&, std::size_t) -> Result<std::string> { return variables; };
+    return Source::of(with_basis(std::move(inputs), {}).value()).value();
+  };
+  const auto status_with = [&](const std::string& variables) {
+    return file_changes(source_of("a", variables), source_of("${MEMBER:-a}", variables), {}, Caution::subject).at(0).status;
+  };
+  EXPECT_EQ(status_with("MEMBER=a\n"), minor);
+  EXPECT_EQ(status_with("MEMBER=b\n"), may_matter);
+}
+
+TEST(GateSubject, AServiceThatTheDefaultOfAVariableNamesBelongsToTheCluster) {
+  const std::string named = with(project, "http://index:9200", "http://${PROXY:-blog}:9200");
+  EXPECT_EQ(gravest(named, with(named, "blog:1", "blog:2")), may_matter);
+}
+
+TEST(GateSubject, JoiningANetworkDoesNotReferToTheServiceOfThatName) {
+  const std::string joined = with(project, "    restart: always", "    networks: [blog]") + "networks: {blog: {}}\n";
+  EXPECT_EQ(gravest(joined, with(joined, "blog:1", "blog:2")), minor);
+  EXPECT_EQ(gravest(joined, with(joined, "blog: {}", "blog: {driver: overlay}")), may_matter);
+}
+
+TEST(GateSubject, KafkasSecurityMattersOnlyIfTheServersUseIt) {
+  const auto setting = [](const std::string& text, const std::string& line) {
+    return with(text, "      KAFKA_NODE_ID", "      " + line + "\n      KAFKA_NODE_ID");
+  };
+  const std::string outside = with(lone_kafka, "OUTSIDE:PLAINTEXT", "OUTSIDE:SASL_SSL");
+  const std::string inside = with(outside, "INSIDE:PLAINTEXT", "INSIDE:SASL_SSL"), voters = with(outside, "VOTES:PLAINTEXT", "VOTES:SSL");
+  const std::string keystore = "KAFKA_SSL_KEYSTORE_LOCATION: /a.jks", own = "KAFKA_LISTENER_NAME_OUTSIDE_PLAIN_SASL_JAAS_CONFIG: a";
+  EXPECT_EQ(gravest(outside, setting(outside, keystore)), minor);
+  EXPECT_EQ(gravest(outside, setting(outside, "KAFKA_SASL_ENABLED_MECHANISMS: PLAIN")), minor);
+  EXPECT_EQ(gravest(inside, setting(inside, own)), minor);
+  EXPECT_EQ(gravest(setting(outside, keystore), lone_kafka), minor);
+  EXPECT_EQ(gravest(setting(outside, keystore), outside), may_matter);
+  EXPECT_EQ(gravest(setting(outside, own), outside), may_matter);
+  EXPECT_EQ(gravest(inside, setting(inside, keystore)), may_matter);
+  EXPECT_EQ(gravest(voters, setting(voters, keystore)), may_matter);
+  EXPECT_EQ(gravest(inside, setting(inside, with(own, "OUTSIDE", "INSIDE"))), may_matter);
+
+  const std::string users = setting(inside, "KAFKA_SUPER_USERS: User:log;User:admin");
+  EXPECT_EQ(gravest(inside, users), minor);
+  EXPECT_EQ(gravest(users, with(users, "User:admin", "User:shop;User:admin")), minor);
+  EXPECT_EQ(gravest(users, with(users, "User:log;", "")), may_matter);
+}
+
+TEST(GateSubject, KafkaMayGainMonitoringTopicsAndExplicitDefaults) {
+  const std::string spread =
+      with(lone_kafka, "  topics:", "  second: {image: 'apache/kafka:4.1.0', environment: {KAFKA_PROCESS_ROLES: broker}}\n  topics:");
+  const std::string watched = with(spread, "\"9094:9094\"", "\"9094:9094\", \"9101:9101\"");
+  const std::string listed = with(spread, "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_CREATE_TOPICS: a:1:1");
+  const std::string with_file = with(lone_kafka, "    ports:", "    env_file: more.env\n    ports:");
+  expect_all(minor, {{lone_kafka, "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_JMX_PORT: 9101"},
+                     {lone_kafka, "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_CONFLUENT_SUPPORT_METRICS_ENABLE: a"},
+                     {lone_kafka, "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_DELETE_TOPIC_ENABLE: 'true'"},
+                     {lone_kafka, "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_CREATE_TOPICS: a:1:1"},
+                     {watched.c_str(), ", \"9101:9101\"", ""},
+                     {listed.c_str(), "a:1:1", "a:1:1,b:6:2:compact"}});
+  expect_all(may_matter, {{lone_kafka, "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_JMX_PORT: 9093"},
+                          {with_file.c_str(), "NODE_ID: 1", "NODE_ID: 1\n      KAFKA_DELETE_TOPIC_ENABLE: 'true'"},
+                          {watched.c_str(), "\"9094:9094\", ", ""},
+                          {listed.c_str(), "a:1:1", "a:1:1,b:6:1"},
+                          {listed.c_str(), "a:1:1", "b:6:2"}});
+}
+
+constexpr const char* redpanda = R"(services:
+  log:
+    image: redpandadata/redpanda:v24.2.7
+    command: redpanda start --kafka-addr a://0.0.0.0:9092,b://0.0.0.0:19092 --rpc-addr log:33145
+    ports: ["19092:19092", "33145:33145"]
+  tool:
+    image: redpandadata/redpanda:v24.1.1
+    command: topic create orders -X brokers=log:9092
+  console: {image: "redpandadata/console:v2.8.4", volumes: ["./license:/etc/redpanda:ro"]}
+)";
+
+TEST(GateSubject, RedpandasClientAndConsoleAreNoMembersOfTheCluster) {
+  const std::string licensed = with(redpanda, "command: topic create orders -X brokers=log:9092",
+                                    "volumes: ['./license:/etc/redpanda']\n    command: [cluster, license set, -X a=b]");
+  const std::string second = with(redpanda, "topic create orders -X brokers=", "rpk redpanda start --seeds ");
+  expect_all(minor, {{redpanda, "v24.1.1", "latest"},
+                     {redpanda, "19092:19092", "29092:19092"},
+                     {redpanda, "create orders", "create orders carts -r 3"},
+                     {licensed.c_str(), "v2.8.4", "v3.0.0"}});
+  expect_all(may_matter, {{redpanda, "33145:33145", "43145:33145"},
+                          {redpanda, "create orders", "delete orders"},
+                          {redpanda, "create orders", "create orders -c retention.ms=1"},
+                          {licensed.c_str(), "license set", "config set a b"},
+                          {second.c_str(), "v24.1.1", "latest"}});
+}
+
+TEST(GateSubject, AClientOfASingleBrokerMayCreateOtherTopics) {
+  const std::string sending = with(lone_kafka, "    command:", "    volumes: ['./a.json:/a.json']\n    command:");
+  expect_all(minor, {{lone_kafka, "orders", "carts"}, {sending.c_str(), "./a.json", "./b.json"}});
+  expect_all(may_matter, {{sending.c_str(), "./a.json", "./a.sh"}});
+}
+
+TEST(GateSubject, AnApplicationThatReadsTheBrokersCertificatesIsNoPartOfTheCluster) {
+  const auto status_if_both_mount = [](const std::string& mount) {
+    const std::string shared = with(with(project, "[\"records:/usr", "['" + mount + "', \"records:/usr"), "[\"carts:", "['" + mount + "', \"carts:");
+    return gravest(shared, with(shared, "shop:1", "shop:2"));
+  };
+  EXPECT_EQ(status_if_both_mount("./keys/trust.jks:/trust.jks"), minor);
+  EXPECT_EQ(status_if_both_mount("./certs:/certs:ro"), minor);
+  EXPECT_EQ(status_if_both_mount("./certs:/certs"), may_matter);
+  EXPECT_EQ(status_if_both_mount("./snapshots:/snapshots:ro"), may_matter);
+}
+
+TEST(GateSubject, AServerInComposeMayGainWhatTakesNothingFromIt) {
+  const char* jobs = "services:\n  jobs:\n    image: rabbitmq:4.2.1\n    volumes: ['data:/var/lib/rabbitmq']\n";
+  const std::string secured = with(jobs, "['data", "['./tls:/tls', 'data");
+  const std::string called = with(project, "  blog: {", "  blog: {environment: {ENGINE: first}, ");
+  const std::string profiled = with(project, "environment: {ZEEBE", "environment: {SPRING_PROFILES_ACTIVE: 'broker,auth', ZEEBE");
+  expect_all(minor, {{jobs, "    volumes", "    restart: on-failure\n    volumes"},
+                     {jobs, "    volumes", "    extra_hosts: ['host.docker.internal:host-gateway']\n    volumes"},
+                     {jobs, "['data", "['./certs:/etc/rabbitmq/certs', 'data"},
+                     {called.c_str(), "name: first", "name: second"},
+                     {profiled.c_str(), "broker,auth", "broker,identity-auth"}});
+  expect_all(may_matter, {{jobs, "    volumes", "    extra_hosts: ['peer:10.0.0.1']\n    volumes"},
+                          {jobs, "['data", "['./certs:/var/lib/rabbitmq/certs', 'data"},
+                          {secured.c_str(), "['./tls", "['./other.pem:/tls/peer.pem', './tls"},
+                          {profiled.c_str(), "broker,auth", "broker,restore"}});
+}
+
+TEST(GateSubject, ARecentZooKeeperMayMoveToALaterMinorRelease) {
+  const auto status_of = [](const std::string& was, const std::string& is) {
+    const auto file = [](const std::string& image) { return SourceFile{"compose.yaml", "services: {keeper: {image: '" + image + "'}}"}; };
+    return stray_changes(file(was), file(is), Caution::subject).at(0).status;
+  };
+  EXPECT_EQ(status_of("zookeeper:3.6.2", "zookeeper:3.8.0"), minor);
+  EXPECT_EQ(status_of("confluentinc/cp-zookeeper:7.2.1", "confluentinc/cp-zookeeper:7.8.0"), minor);
+  EXPECT_EQ(status_of("zookeeper:3.4.14", "zookeeper:3.5.9"), may_matter);
+  EXPECT_EQ(status_of("zookeeper:3.8.0", "zookeeper:3.6.2"), may_matter);
+  EXPECT_EQ(status_of("confluentinc/cp-zookeeper:5.3.1", "confluentinc/cp-zookeeper:5.5.1"), may_matter);
+}
+
 }  // namespace nines::scenarios::subject_test
