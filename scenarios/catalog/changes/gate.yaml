@@ -37,7 +37,7 @@ protections:
   - keys: ["*uncleanleaderelectionenable"]   # Kafka
     safe: ["false"]
     default: "false"
-    why: a replica that lacks acknowledged records may then lead
+    why: a replica that lacks acknowledged records may then become the leader
   - keys: ["*strictreconfigcheck", "*versioncheckrestrictionenabled", "*enableversioncheck", "*disk*enablemonitoring",
            "*disk*monitoringenabled"]   # etcd, Zeebe
     safe: ["true", "1"]
@@ -220,7 +220,7 @@ safeValues:
   - keys: ["*forcenewcluster", "*forceboot"]
     safe: ["false"]
     default: "false"
-    why: it ends a recovery
+    why: it turns off a recovery mode
   - keys: ["*autocreatetopicsenable", "*deletetopicenable"]
     safe: ["false"]
     why: it only keeps clients from creating or deleting topics
@@ -256,7 +256,7 @@ detailsOfClients:
 # A request must stay within its limit.
 safeToRaise:
   - keys: ["*/requests/memory", "*/requests/cpu"]
-    why: it only reserves more
+    why: it only reserves more resources
   - keys: ["*/livenessprobe/failurethreshold", "*/livenessprobe/timeoutseconds", "*/livenessprobe/initialdelayseconds",
            "*/startupprobe/failurethreshold", "*/startupprobe/timeoutseconds", "*/startupprobe/initialdelayseconds",
            "*/livenessprobe/periodseconds", "*/readinessprobe/timeoutseconds", "*/terminationgraceperiodseconds"]
@@ -305,7 +305,7 @@ unrelated:
     except: ["*/dependson/*condition"]   # A condition that is never met keeps the brokers from starting.
     why: it changes only the order in which Compose starts the services
   - keys: ["/compose/services/#/expose", "*groupinitialrebalancedelayms", "*advertiseclienturls", "*/zeebegatewaynetworkhost",
-           "*/zeebegatewaynetworkport"]
+           "*/zeebegatewaynetworkport", "/compose/services/#/environment/camundarestenabled", "*/camundarestqueryenabled"]
     why: it changes only how clients reach the cluster
   - keys: ["*confluentmetricsreporter*", "*confluentsupport*"]   # Not metric.reporters: a missing class stops the broker.
     why: it changes only the monitoring
@@ -317,7 +317,7 @@ unrelated:
              "*vault*", "*evict*", "*karpenter*", "*velero*", "*backup*", "*annotations/argocd*", "*annotations/*fluxcd*", "*annotations/helmsh*",
              "*annotations/*kubernetesio*", "*annotations/*role*", "*labels/*identity*", "*/volumeclaimtemplates", "/persistentvolume*",
              /storageclass, /serviceaccount, /namespace, /node, "*selector*", "*/matchlabels"]
-    why: it is a note for other tools
+    why: it is metadata for other tools
 
 # In these files and resources, the words of a key tell its area.
 haveAreas:

@@ -222,6 +222,14 @@ bool may_store_data(const RawTree& program) {
   return mounts != nullptr && (!mounts->children.empty() || std::ranges::any_of(mounts->values, is_folder));
 }
 
+// "shop-${VERSION}" is an image of the program "shop". Any other variable may stand for any program.
+std::string without_version_variable(const std::string& repository) {
+  const std::size_t at = repository.rfind("-${");
+  if (at == std::string::npos || repository.find('}', at) != repository.size() - 1) return repository;
+  const std::string variable = repository.substr(at, repository.find_first_of(":}", at) - at);
+  return word_of_key(variable).ends_with("version") ? repository.substr(0, at) : repository;
+}
+
 bool shares_name(const PartFacts& one, const PartFacts& other) {
   return std::ranges::any_of(one.names, [&](const std::string& name) { return other.names.contains(name); });
 }
@@ -232,7 +240,8 @@ bool runs_product(const std::string& repository) {
   return software_of_image(image_of(repository)).product != nullptr;
 }
 
-bool serves_cluster(const std::string& repository) {
+bool serves_cluster(const std::string& written) {
+  const std::string repository = without_version_variable(written);
   const Image image = image_of(repository);
   const Software software = software_of_image(image);
   const auto is_in_name = [&](const std::string& word) { return image.name.find(word) != std::string::npos; };

@@ -105,6 +105,29 @@ bool follows_renamed_gateway(const RawDifference& one, const ComparedFiles& file
          std::ranges::equal(was->values, is->values, {}, &RawValue::text, &RawValue::text);
 }
 
+// The tree of a command has a blank value for each argument such as "--smp 1". If that whole argument is added
+// or removed, its flag is the change.
+bool only_marks_own_flags(const RawDifference& one, const ComparedFiles& files) {
+  const auto is_blank = [](const RawValue& value) { return value.text == " "; };
+  const std::vector<RawValue>& blanks = one.was.empty() ? one.is : one.was;
+  const RawTree* longer = one.find_in(one.was.empty() ? files.after : files.before);
+  const RawTree* shorter = one.find_in(one.was.empty() ? files.before : files.after);
+  if ((!one.was.empty() && !one.is.empty()) || longer == nullptr || shorter == nullptr ||
+      !std::ranges::all_of(blanks, is_blank))
+    return false;
+  const auto has_own_flag = [&](const RawValue& blank) {
+    const auto is_in_argument = [&](const RawValue& value) {
+      return value.holder.file == blank.place.file && value.holder.line == blank.place.line &&
+             value.holder.column == blank.place.column;
+    };
+    return is_blank(blank) && std::ranges::any_of(longer->children, [&](const auto& flag) {
+             return !shorter->children.contains(flag.first) &&
+                    std::ranges::any_of(flag.second.values, is_in_argument);
+           });
+  };
+  return std::ranges::count_if(longer->values, has_own_flag) == std::ssize(blanks);
+}
+
 // An assumed release is not enough for this.
 bool is_ignored(const RawDifference& one, const Basis& head) {
   const ChangeRule* rule = rule_for(change_rules().ignored, one.key);
@@ -163,6 +186,7 @@ std::optional<std::string> SameEffect::reason_for(const RawDifference& one) cons
   if (is_default(one, files_)) return "the value is the default";
   if (keeps_value_with_variables(one, files_)) return "the variables give the same value";
   if (is_empty_section(one, files_)) return "the section is empty";
+  if (only_marks_own_flags(one, files_)) return "its flags are compared separately";
   if (is_later_api_version(one)) return "it is the same resource in a later version of its API";
   if (is_ignored(one, files_.head)) return "this release ignores it";
   if (renamed_.contains(&one) || follows_renamed_gateway(one, files_, release_))

@@ -650,6 +650,24 @@ TEST(GateSubject, RedpandasClientAndConsoleAreNoMembersOfTheCluster) {
                           {second.c_str(), "v24.1.1", "latest"}});
 }
 
+TEST(GateSubject, AnArgumentWithABlankIsJudgedByItsFlag) {
+  const char* listed = "services: {log: {image: 'redpanda:v24.2.7', command: [redpanda start, --smp, '1', --memory 1G]}}";
+  expect_all(minor, {{listed, "--smp,", "--advertise-kafka-addr log:9092, --smp,"}});
+  expect_all(may_matter, {{listed, "--smp,", "--rpc-addr log:1, --smp,"},
+                          {listed, "--smp, '1'", "--smp 1"},
+                          {listed, "--smp, '1'", "--smp 1, --advertise-kafka-addr=log:9092"}});
+}
+
+TEST(GateSubject, AVersionInTheNameOfAnImageDoesNotHideItsProgram) {
+  const auto status_with = [](const std::string& image) {
+    const std::string named = with(project, "blog:1", image);
+    return gravest(named, with(named, "  blog: {", "  blog: {command: other, "));
+  };
+  EXPECT_EQ(status_with("blog-${BLOG_VERSION}"), minor);
+  EXPECT_EQ(status_with("blog-${PROGRAM}"), may_matter);
+  EXPECT_EQ(status_with("zookeeper-${VERSION}"), may_matter);
+}
+
 TEST(GateSubject, AClientOfASingleBrokerMayCreateOtherTopics) {
   const std::string sending = with(lone_kafka, "    command:", "    volumes: ['./a.json:/a.json']\n    command:");
   expect_all(minor, {{lone_kafka, "orders", "carts"}, {sending.c_str(), "./a.json", "./b.json"}});
