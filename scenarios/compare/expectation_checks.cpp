@@ -68,7 +68,7 @@ Check expectation_check(const analysis::Expectation* was, const analysis::Expect
   } else if (is_unchanged) {
     check.gate.verdict = Verdict::undecided;
     check.gate.counts = false;
-    check.gate.because = "it is missed, but not because of this change: " + is.because;
+    check.gate.because = "it is not met, but this change is not the cause: " + is.because;
     check.gate.row.remark = "as before";
   } else {
     check.finding = Check::Finding::worse;

@@ -86,7 +86,7 @@ Checks all_checks(const Side& base, const Side& head, const GateRules& rules) {
   if (makes_default_checks(rules) && clusters.size() > 2 && std::none_of(clusters.begin(), clusters.end(), is_in_both))
     checks.push_back({.gate = {.text = "the clusters are no worse",
                                .verdict = Verdict::undecided,
-                               .because = "cannot be compared: no cluster of HEAD has the name of a cluster of BASE",
+                               .because = "cannot be compared: every cluster has a different name after the change",
                                .row = {"Clusters", "-", "-"}}});
   for (const std::string& name : checks_of(rules)) {
     Checks more = name == check_named::references ? reference_checks(base, head, rules)
@@ -139,7 +139,7 @@ Checks checks_without_figures(const Side& base, const Side& head, const GateRule
   }
   if (changed_settings(*base.scenario, *head.scenario).empty())
     checks.push_back(
-        passed_check("no figure gets worse", "the model is the same on both sides, so it was not evaluated", {"All figures", "-", "the same"}));
+        passed_check("no figure gets worse", "the change does not affect the model, so it was not evaluated", {"All figures", "-", "the same"}));
   else
     checks.push_back(passed_check("the longer retention fills no disk", "nothing else has changed, so the model was not evaluated",
                                   {"Longer retention", "-", "fills no disk"}));
@@ -274,7 +274,7 @@ class ChangeSet {
   }
 
   Unjudged not_judged(const UnreadChange& change) const {
-    return {.gate = {.text = "the change of " + change.name + " is harmless",
+    return {.gate = {.text = "the change to " + change.name + " is harmless",
                      .verdict = Verdict::undecided,
                      .because = change.text,
                      .place = change.place.file.empty() ? Place{head_.scenario->file, 0, 0} : change.place,
@@ -379,7 +379,7 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
     if (has_files) add_file_changes(base, head, rules, account, checks, gated);
   }
   if ((imported_basis(base) == nullptr) != (imported_basis(head) == nullptr))
-    all.push_back(changes.not_judged({"the files", "only one side has the files of the deployment, so they are not compared", {head.operand, 0, 0}}));
+    all.push_back(changes.not_judged({"the files", "only one revision includes the deployment files, so they are not compared", {head.operand, 0, 0}}));
   // A failure already draws attention to the change.
   const bool has_failed = std::any_of(checks.begin(), checks.end(), [](const Check& check) { return check.finding == Check::Finding::worse; });
   if (!has_failed) add_new_limits(base, head, all);

@@ -57,8 +57,10 @@ std::string claim_of_pass(const Gated& gated) {
   if (gated.confirmed > 0) claim = "apart from what you confirmed, nothing is worse";
   const std::size_t others = gated.unjudged.size();
   if (others == 0) return fmt::format("Passed: {} ({}).", claim, checks);
-  return fmt::format("Passed: {}{} ({}), and {} listed but not judged.", claim, gated.policy && gated.confirmed == 0 ? " in data, quorum and capacity" : "",
-                     checks, analysis::number_of(others, "other change is", "other changes are"));
+  if (gated.policy && gated.confirmed == 0)
+    claim = gated.without_figures > 0 ? "the gate found no harm to data, quorum or capacity" : "data, quorum and capacity are no less safe";
+  return fmt::format("Passed: {} ({}), and {} listed but not judged.", claim, checks,
+                     analysis::number_of(others, "other change is", "other changes are"));
 }
 
 const char* age_of_alarm(const analysis::Alarm& alarm, const Side& base, const Side& head) {

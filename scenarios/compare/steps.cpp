@@ -35,7 +35,7 @@ std::string harm_of_removal(const Scenario& base, std::size_t cluster, int left)
   std::vector<std::uint32_t> gone;
   for (int broker = left; broker < was.brokers; ++broker) gone.push_back(first + static_cast<std::uint32_t>(broker));
   const auto without_quorum = world::Consequences(world, cluster).without(gone).no_quorum;
-  if (without_quorum == 0) return "Otherwise replicas stay missing.";
+  if (without_quorum == 0) return "Otherwise the removed replicas are not replaced.";
   if (was.partitions == 1) return "Otherwise the cluster has no quorum.";
   return fmt::format("Otherwise {} of {} {}s have no quorum.", without_quorum, was.partitions, product_of(was).words.partition);
 }
@@ -58,7 +58,7 @@ void add_changes_of_size(const Scenario& base, std::size_t index, const Cluster&
   if (is.replication != was.replication && !(follows_members && is.brokers < was.brokers))
     add("replication", "New replication factor", &Cluster::replication, "replication", steps.replication);
   if (is.controllers != was.controllers && std::min(is.controllers, was.controllers) > 0)
-    add("replication", "Other controllers", &Cluster::controllers, "controllers.count", std::nullopt);
+    add("replication", "New controller count", &Cluster::controllers, "controllers.count", std::nullopt);
   if (is.brokers > was.brokers && !follows_members && steps.more_brokers)
     add("", "More " + brokers, &Cluster::brokers, "brokers", steps.more_brokers);
   if (is.partitions > was.partitions && steps.more_partitions)
@@ -216,7 +216,7 @@ void add_change_of_chart(const Basis& base, const Basis& head, const StepProcedu
   if (from != to && (!pre_release_of(from).empty() || !pre_release_of(to).empty())) add("pre-release", "Pre-release of the chart", steps.pre_release);
   if (before[1] != after[1]) return;
   if (before.size() != after.size()) {
-    add("downgrade", "Possible downgrade", "only one side names the brokers' patch version, so check that this is not a downgrade");
+    add("downgrade", "Possible downgrade", "only one revision specifies the brokers' patch version, so check that this is not a downgrade");
     all.back().is_uncertain = true;
   } else if (numbers_of_release(to).size() == 3 && numbers_of_release(to) < numbers_of_release(from)) {
     add("downgrade", "Downgrade", steps.patch_downgrade);
@@ -250,7 +250,7 @@ Check check_of_step(const Transition& step, const std::string& of, const GateRul
   constexpr std::size_t widest_cell = 20;
   std::string name = step.label + of;
   const std::string procedure = step.procedure.value_or("see the product's manual");
-  const std::string text = "the step is prepared: " + name,
+  const std::string text = "the cluster is prepared for this step: " + name,
                     where = step.setting.empty() && step.place.line > 0 ? fmt::format(" ({}:{})", step.place.file, step.place.line) : "";
   const bool is_shown = !step.was.empty() && !step.is.empty(), fits = is_shown && std::max(step.was.size(), step.is.size()) <= widest_cell;
   const std::string change = is_shown ? fmt::format("from {} to {}", step.was, step.is) : "changed";

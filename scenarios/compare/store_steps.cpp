@@ -29,7 +29,7 @@ constexpr StoreStep steps_of_brokers[] = {{StorePart::cluster, "Another Kubernet
                                           {StorePart::bound_volume, "Members on other volumes", "volumes"},
                                           {StorePart::folder, "Another data folder", "folder"},
                                           {StorePart::node_name, "Data under another node name", "name"},
-                                          {StorePart::mode, "Another mode of the servers", "mode"}};
+                                          {StorePart::mode, "Another clustering mode", "mode"}};
 constexpr StoreStep steps_of_storage[] = {
     {StorePart::product, "Another secondary storage", "product"},          {StorePart::address, "Secondary storage elsewhere", "address"},
     {StorePart::export_address, "Secondary storage elsewhere", "address"}, {StorePart::prefix, "Other indices or tables", "prefix"},
@@ -134,7 +134,7 @@ void add_downgrade_of_storage(const StoreName& was, const StoreName& is, Transit
                  .procedure = {},
                  .place = is.place,
                  .is_uncertain = is_uncertain});
-  if (is_uncertain) all.back().procedure = "only one side names the search engine's release, so check that this is not a downgrade";
+  if (is_uncertain) all.back().procedure = "only one revision specifies the search engine's release, so check that this is not a downgrade";
 }
 
 // Without a namespace in the files, the command that installs them gives one.

@@ -109,7 +109,7 @@ void put_unjudged(std::vector<Unjudged> changes, const GateRules& rules, Gated& 
     } else if (section == sizes.end() || (section->second > 0 && section->second < least_of_a_group)) {
       gated.unjudged_groups.push_back(change.gate.because);
     } else if (const std::size_t size = std::exchange(section->second, 0); size > 0) {
-      gated.unjudged_groups.push_back(fmt::format("{} minor changes of {} ({})", size, section->first, change.gate.place.file));
+      gated.unjudged_groups.push_back(fmt::format("{} minor changes to {} ({})", size, section->first, change.gate.place.file));
     }
     gated.unjudged.push_back(std::move(change.gate));
   }

@@ -116,7 +116,7 @@ class Accountant {
       return {minor, rule->why};
     if (auto reason = why_harmless(one, read)) return {minor, std::move(*reason)};
     if (!files().have_model()) return {may_matter, "nines cannot judge it without a model of the cluster"};
-    if (is_read_in_part) return {may_matter, "nines models only a part of its effect"};
+    if (is_read_in_part) return {may_matter, "nines models only part of its effect"};
     return {may_matter, owners_.is_examined(one, read.idle) ? "it affects none of the checked metrics"
                                                             : "nines does not read it"};
   }

@@ -33,7 +33,7 @@ Check check_of_harm(const FileChange& change, const GateRules& rules) {
   const analysis::Gate::Row row{
       .label = "Unsafe change", .base = "-", .head = change.action, .note = change.text() + '.'};
   const std::string summary = fmt::format("{} is {}: {}", change.name, change.action, change.reason);
-  Check check = failed_check("the change of " + change.name + " is safe", summary, change.text(), row);
+  Check check = failed_check("the change to " + change.name + " is safe", summary, change.text(), row);
   check.gate.place = change.place;
   ask_for_confirmation(rules, word_for(change), check);
   return check;
@@ -41,7 +41,7 @@ Check check_of_harm(const FileChange& change, const GateRules& rules) {
 
 Unjudged unjudged_of(const FileChange& change) {
   const bool is_minor = change.status == FileChange::Status::minor;
-  return {.gate = {.text = "the change of " + change.name + " is harmless",
+  return {.gate = {.text = "the change to " + change.name + " is harmless",
                    .verdict = analysis::Verdict::undecided,
                    .because = change.text(),
                    .place = change.place,

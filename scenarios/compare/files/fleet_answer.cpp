@@ -139,7 +139,7 @@ std::string FleetAnswer::title(const Gated& all) const {
     paths[most_named] = fmt::format("{} more", paths.size() - most_named);
     paths.resize(most_named + 1);
   }
-  return fmt::format("{}: the changes of {}.", analysis::capitalized(verdict_key(verdict)),
+  return fmt::format("{}: see the changes to {}.", analysis::capitalized(verdict_key(verdict)),
                      analysis::listed(paths));
 }
 

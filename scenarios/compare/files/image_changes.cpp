@@ -87,7 +87,7 @@ bool has_compatible_minors(const RawDifference& one, const RawTree& root) {
          has_container_of_product(tree_below(one.find_in(root, 4), {"containers"}));
 }
 
-// From 3.5 on, ZooKeeper's release notes ask for no upgrade procedure. We have read this only in quotations.
+// From 3.5 on, ZooKeeper's release notes ask for no upgrade procedure (unverified: quoted by others).
 // Confluent's images use the numbers of its platform, which contains ZooKeeper 3.5 or later from 6.0 on.
 bool is_recent_zookeeper(const RawDifference& one, const RawTree& root, const std::vector<int>& release) {
   const std::string name =

@@ -60,6 +60,7 @@ struct KafkaListeners {
     quorum = value_of("controllerquorumvoters") + value_of("zookeeperconnect");
     copies_of_offsets = value_of("offsetstopicreplicationfactor");
     is_complete = is_complete && tree_below(&service, {"envfile"}) == nullptr &&
+                  tree_below(&service, {"extends"}) == nullptr &&
                   !contains_text(tree_below(&service, {"volumes"}), ".properties");
   }
 
@@ -140,6 +141,7 @@ std::string setting_of_variable(const RawDifference& one) {
 // A setting such as ssl.keystore.location applies to every listener with that protocol. One that begins with
 // listener.name.NAME applies only to that listener.
 bool may_apply_to(const std::string& setting, const std::string& listener, const KafkaListeners& listeners) {
+  if (listener.find('$') != std::string::npos) return true;
   if (setting.starts_with("listenername")) return setting.starts_with("listenername" + word_of_key(listener));
   const std::string protocol = listeners.protocol_of(listener);
   return protocol.empty() || protocol.find('$') != std::string::npos ||

@@ -31,7 +31,7 @@ constexpr std::array changing_words{"delete",     "alter",  "config",         "r
                                     "election",   "remove", "reset",          "upgrade",  "downgrade",
                                     "unregister", "format", "zookeeper-shell"};
 
-// The same words for Redpanda's rpk, whose option for a topic's own settings is only "-c".
+// Redpanda's rpk has further such commands. It sets a topic's options with "-c", so their names are listed.
 constexpr std::array changing_words_of_rpk{"trim",    "decommission", "maintenance", "move",    "recover",
                                            "disable", "retention",    "replication", "caching", "cleanup"};
 

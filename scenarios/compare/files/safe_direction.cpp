@@ -172,7 +172,7 @@ std::optional<std::string> why_safe_direction(const RawDifference& one, const Co
   if (auto reason = why_addition_is_safe(one, files)) return reason;
   if (only_adds_super_users(one, files)) return "it only adds super users";
   if (is_new_replicated_topic(one, files)) return "it is new, and has several replicas";
-  if (is_first_preference_to_spread(one, files)) return "it only prefers to keep the pods apart";
+  if (is_first_preference_to_spread(one, files)) return "it is only a preference that spreads the pods";
   if (finishes_upgrade(one, files)) return "it finishes an upgrade, which then cannot be undone";
   return std::nullopt;
 }

@@ -89,7 +89,7 @@ void add_changes_around_files(const Inputs& base, const Inputs& head, const Gate
     return SourceFile{inputs.scenario.name, is_written_scenario(inputs) ? inputs.scenario.text : ""};
   };
   if (!stray_changes(own_keys(base), own_keys(head), Caution::all_changes).empty())
-    add("the scenario", "its own keys cannot be judged without a model of the cluster");
+    add("the scenario", "changes to its keys cannot be judged without a model of the cluster");
   if (head.basis->limits.empty())
     add("the kind of cluster", "only the new files can be modelled, so check them with 'nines run'");
   if (rules.has_real_paths && has_compose_moved(*base.basis, *head.basis))

@@ -86,7 +86,7 @@ std::optional<Weakening> weakening_of(const Topic& was, const Topic& is) {
   if (is.tolerated() < was.tolerated() && was.min_replicas > 1)
     return of_copies("tolerates fewer failed brokers");
   if (is.unclean_election && !was.unclean_election)
-    return Weakening{"may elect a leader that lacks records", "clean", "unclean"};
+    return Weakening{"may elect an out-of-sync replica as leader", "clean", "unclean"};
   if (is.holds_offsets()) return std::nullopt;
   if (was.is_tiered && !is.is_tiered)
     return Weakening{"loses the records in its object storage", "tiered", "not tiered"};

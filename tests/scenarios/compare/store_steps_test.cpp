@@ -221,7 +221,7 @@ TEST(StoreSteps, RabbitMQKeepsItsDataUnderTheNameOfTheNode) {
 }
 
 TEST(StoreSteps, AClusterOfNatsDoesNotTakeOverASingleServer) {
-  EXPECT_EQ(steps(as_stateful_set(servers[4], {}), "serviceName", "replicas: 3\n  serviceName"), "Another mode of the servers");
+  EXPECT_EQ(steps(as_stateful_set(servers[4], {}), "serviceName", "replicas: 3\n  serviceName"), "Another clustering mode");
   EXPECT_EQ(steps(as_stateful_set(servers[1], {}), "serviceName", "replicas: 3\n  serviceName"), "");
 }
 

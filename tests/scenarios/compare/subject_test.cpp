@@ -597,6 +597,8 @@ TEST(GateSubject, KafkasSecurityMattersOnlyIfTheServersUseIt) {
   EXPECT_EQ(gravest(setting(outside, own), outside), may_matter);
   EXPECT_EQ(gravest(inside, setting(inside, keystore)), may_matter);
   EXPECT_EQ(gravest(voters, setting(voters, keystore)), may_matter);
+  const std::string extended = with(outside, "    ports:", "    extends: {service: base}\n    ports:") + "  base: {environment: {A: b}}\n";
+  EXPECT_EQ(gravest(extended, setting(extended, keystore)), may_matter);
   EXPECT_EQ(gravest(inside, setting(inside, with(own, "OUTSIDE", "INSIDE"))), may_matter);
 
   const std::string users = setting(inside, "KAFKA_SUPER_USERS: User:log;User:admin");
