@@ -37,7 +37,7 @@ protections:
   - keys: ["*uncleanleaderelectionenable"]   # Kafka
     safe: ["false"]
     default: "false"
-    why: a replica that lacks acknowledged records may then lead
+    why: a replica that lacks acknowledged records may then become the leader
   - keys: ["*strictreconfigcheck", "*versioncheckrestrictionenabled", "*enableversioncheck", "*disk*enablemonitoring",
            "*disk*monitoringenabled"]   # etcd, Zeebe
     safe: ["true", "1"]
@@ -183,6 +183,9 @@ defaults:
     default: "false"
   - keys: ["/compose/volumes/*/driver"]
     default: local
+  - keys: ["/compose/services/#/environment/kafka*autocreatetopicsenable", "/compose/services/#/environment/kafka*deletetopicenable",
+           /kafka/spec/kafka/config/deletetopicenable]   # Kafka's "Broker Configs"
+    default: "true"
   - keys: [/values/elasticsearch/image/repository]   # Only Bitnami's chart has this key.
     default: bitnami/elasticsearch
 
@@ -217,7 +220,7 @@ safeValues:
   - keys: ["*forcenewcluster", "*forceboot"]
     safe: ["false"]
     default: "false"
-    why: it ends a recovery
+    why: it turns off a recovery mode
   - keys: ["*autocreatetopicsenable", "*deletetopicenable"]
     safe: ["false"]
     why: it only keeps clients from creating or deleting topics
@@ -253,7 +256,7 @@ detailsOfClients:
 # A request must stay within its limit.
 safeToRaise:
   - keys: ["*/requests/memory", "*/requests/cpu"]
-    why: it only reserves more
+    why: it only reserves more resources
   - keys: ["*/livenessprobe/failurethreshold", "*/livenessprobe/timeoutseconds", "*/livenessprobe/initialdelayseconds",
            "*/startupprobe/failurethreshold", "*/startupprobe/timeoutseconds", "*/startupprobe/initialdelayseconds",
            "*/livenessprobe/periodseconds", "*/readinessprobe/timeoutseconds", "*/terminationgraceperiodseconds"]
@@ -263,11 +266,18 @@ safeToRaise:
   - keys: ["*/jetstream/maxfile*", "*quotabackendbytes", "/compose/services/#/ulimits"]   # NATS, etcd, Compose
     why: it only adds headroom
 
+# If a rule has `safe`, it holds only for these values, and only for a key that was absent.
 safeToAdd:
   - keys: ["*/priorityclassname"]
     why: a priority makes an eviction less likely
   - keys: ["/compose/services/#/ports", "*/containers/#/ports"]
     why: it only opens a port
+  - keys: ["/compose/services/#/restart"]
+    safe: [on-failure]
+    why: Docker restarts the service after a crash
+  - keys: ["/compose/services/#/extrahosts"]
+    safe: ["host.docker.internal:host-gateway", "host.docker.internal=host-gateway"]
+    why: it only gives the container a name for its host
 
 # These settings do not reach the brokers' data, quorum or capacity. For Camunda's chart, tests/real/helm_gate checks that with Helm.
 unrelated:
@@ -277,7 +287,8 @@ unrelated:
     why: it does not reach the brokers
   - keys: [/values/global/identity, /values/global/security, /values/global/secrets, /values/global/license]
     why: it concerns logins, users or permissions
-  - keys: [/kafkauser, /user, /permission, /topicpermission, /kafka/spec/kafka/authorization, /kafka/spec/clientsca]
+  - keys: [/kafkauser, /user, /permission, /topicpermission, /kafka/spec/kafka/authorization, /kafka/spec/clientsca,
+           "*/zeebeclientid", "*/zeebeclientsecret"]
     why: it concerns logins, users or permissions
   - keys: [/ingress, /ingressroute, /ingressroutetcp, /httproute, /grpcroute, /tcproute, /tlsroute, /route, /dnsendpoint, /values/global/ingress,
            /values/global/gateway, /values/global/host, /kafka/spec/kafka/listeners, "/kafka/spec/kafka/template/external*",
@@ -293,9 +304,12 @@ unrelated:
   - keys: ["/compose/services/#/healthcheck", "/compose/services/#/dependson"]
     except: ["*/dependson/*condition"]   # A condition that is never met keeps the brokers from starting.
     why: it changes only the order in which Compose starts the services
-  - keys: ["/compose/services/#/expose", "*groupinitialrebalancedelayms", "*advertiseclienturls"]
+  - keys: ["/compose/services/#/expose", "*groupinitialrebalancedelayms", "*advertiseclienturls", "*/zeebegatewaynetworkhost",
+           "*/zeebegatewaynetworkport", "/compose/services/#/environment/camundarestenabled", "*/camundarestqueryenabled"]
     why: it changes only how clients reach the cluster
-  - keys: ["*/env/tz", "*/environment/tz", "/compose/services/#/logging", "/compose/services/#/tty"]
+  - keys: ["*confluentmetricsreporter*", "*confluentsupport*"]   # Not metric.reporters: a missing class stops the broker.
+    why: it changes only the monitoring
+  - keys: ["*/env/tz", "*/environment/tz", "/compose/services/#/logging", "/compose/services/#/tty", "/compose/services/#/stdinopen"]
     why: it changes only the messages that the program logs
   # Operators, meshes, autoscalers and the tools of GitOps and backups act on theirs.
   - keys: ["*/metadata/annotations", "*/podannotations", "*/template/metadata/labels", "*/pod/metadata/labels", "*/podlabels"]
@@ -303,7 +317,7 @@ unrelated:
              "*vault*", "*evict*", "*karpenter*", "*velero*", "*backup*", "*annotations/argocd*", "*annotations/*fluxcd*", "*annotations/helmsh*",
              "*annotations/*kubernetesio*", "*annotations/*role*", "*labels/*identity*", "*/volumeclaimtemplates", "/persistentvolume*",
              /storageclass, /serviceaccount, /namespace, /node, "*selector*", "*/matchlabels"]
-    why: it is a note for other tools
+    why: it is metadata for other tools
 
 # In these files and resources, the words of a key tell its area.
 haveAreas:
