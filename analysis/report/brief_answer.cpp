@@ -43,7 +43,7 @@ std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expect
   std::string all = text + ": " + with_commas(names);
   if (width(all) > longest_verdict && names.size() > 1) {
     const std::string count = grouped(names.size()) + " requirements";
-    all = text + (verdict.is_met() ? " for all " + count : " for the " + count + " listed above");
+    all = text + (verdict.is_met() ? (names.size() == 2 ? ": both requirements" : ": all " + count) : ": the " + count + " listed above");
   }
   const std::string caveats = verdict.is_met() ? caveats_said(verdict.scope).text : "";
   return caveats.empty() ? all : all + ". " + caveats;

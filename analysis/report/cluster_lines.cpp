@@ -178,7 +178,7 @@ std::string throughput_said(const ClusterFigures& figures, double healthy, const
              (cluster.peak_per_s > 0 ? ", with peaks of " + carried_said(cluster.peak_per_s, cluster.command_bytes) : "") + ')';
   if (!left) return words;
   const std::string effect = !left->stopped.empty() ? left->stopped
-                             : left->per_s > 0      ? "the cluster sustains " + load(left->per_s)
+                             : left->per_s > 0      ? "the cluster still sustains " + load(left->per_s)
                                                     : "the cluster stops";
   return words + ". After a " + left->place + " fails, " + effect;
 }
@@ -232,7 +232,7 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "the largest known load test reached only " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
+  line.words = measured > 0 ? "the maximum throughput is a prediction. The largest known load test reached " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
                             : "no known load test confirms this throughput";
   return line;
 }

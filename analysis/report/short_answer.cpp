@@ -245,7 +245,7 @@ class Writer {
     name.remove_prefix(std::string_view("capability.").size());
     name.remove_suffix(std::string_view(".uptime").size());
     const std::string cluster = prefix == 0 ? "" : " of " + plain(weakest->name.substr(0, prefix - 1));
-    const std::string function = function_called(name) + cluster, uptime = percent_up(*weakest->value);
+    const std::string function = (name == "consume" ? "message consumption" : function_called(name)) + cluster, uptime = percent_up(*weakest->value);
     answer_.lines.push_back({"Features", number > 1 ? "the least available feature is '" + function + "', at " + uptime
                                                     : "the availability of '" + function + "' is " + uptime});
   }

@@ -86,7 +86,7 @@ void add_assumed_process(const Needs& needs, std::vector<std::string>& all) {
 }  // namespace
 
 std::string newer_release_said(const Needs& needs) {
-  return needs.start || needs.profile != Needs{}.profile ? "" : fmt::format("{} ({} is also available)", needs.profile, newest_camunda);
+  return needs.start || needs.profile != Needs{}.profile ? "" : fmt::format("{} ({} is also supported)", needs.profile, newest_camunda);
 }
 
 std::vector<std::string> assumptions_of(const Needs& needs) {

@@ -241,7 +241,7 @@ std::string assumed_costs_said(const Candidate& whole, const Needs& needs) {
     const std::string_view part = billed_part(item, installation_of(whole));
     const bool holds_retained = item.category == cost::Category::storage && (brokers_retain || part == "secondary storage");
     const char* cause = part == "backups"                                  ? (needs.lost_data ? "" : "The default daily backup")
-                        : holds_retained && is_retention_assumed           ? "The default retention period"
+                        : holds_retained && is_retention_assumed           ? "Storing data for the default retention period"
                         : part == "load balancer" && needs.has_own_sites() ? "The assumed price of load balancers"
                                                                            : "";
     shares[cause] += cost::value_of(item.amount.micros) / whole.figures.cost;

@@ -372,7 +372,7 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
   const std::vector<std::string> subjects = subjects_of(changed_settings(*base.scenario, *head.scenario));
   if (subjects.size() > 1)
     answer.sentences.push_back("The two designs differ in " + analysis::listed(subjects) +
-                               ". The results cannot be attributed to any one of these differences.");
+                               ". So you cannot tell which of these differences explains the results.");
 }
 
 // Says on which terms the totals rest, and when the choice changes.

@@ -398,7 +398,7 @@ void add_changes(const Side& base, const Side& head, const GateRules& rules, con
   for (const std::string& line : dropped_expectations(base, head))
     all.push_back({{.text = line,
                     .verdict = Verdict::undecided,
-                    .because = "the expectation '" + line + "' was changed or removed",
+                    .because = "the requirement '" + line + "' was changed or removed",
                     .place = {head.scenario != nullptr ? head.scenario->file : head.operand, 0, 0},
                     .counts = false},
                    Unjudged::Weight::may_matter,

@@ -190,7 +190,7 @@ void label_family(const std::vector<MetricName>& listed, std::size_t size, Check
   subjects.reserve(listed.size());
   for (const MetricName& name : listed) subjects.push_back(member_called(name).value().subject);
   row.note = "The row '" + row.label + "' covers " + analysis::listed(subjects) + '.';
-  if (subjects.size() > 1) row.note += " Its numbers are those for " + subjects.front() + '.';
+  if (subjects.size() > 1) row.note += " It shows only the values for " + subjects.front() + '.';
 }
 
 // One check for a family of metrics: that of the worst one. It lists the others that failed.

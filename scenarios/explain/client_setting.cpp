@@ -58,7 +58,7 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster) {
   if (remedy.wait.all == wait.all)
     return {"Dead server", words + ". To shorten the period of failed requests from " + analysis::time_said(seconds(wait.requests)) + " to " +
                                analysis::time_said(seconds(remedy.wait.requests)) + ", " + analysis::plain(remedy.what)};
-  const char* price = remedy.fails_more ? ". However, more requests then fail whenever a server stops responding" : "";
+  const char* price = remedy.fails_more ? ". The drawback is that more requests fail when a server stops responding" : "";
   return {"Dead server", words + (remedy.wait.is_lower_bound ? ". To shorten the wait to over " : ". To shorten the wait to ") +
                              analysis::time_said(seconds(remedy.wait.all)) + ", " + analysis::plain(remedy.what) + price};
 }
@@ -73,7 +73,7 @@ analysis::AnswerLine giving_up_line(const Cluster& cluster) {
   const std::optional<Improvement> remedy = reconnect_proposal(cluster);
   if (!remedy) return {};
   const Duration after = clients::gives_up_after(client_rules_of(cluster), 0).most;
-  return {"Long outage", "clients stop reconnecting after " + analysis::time_said(seconds(after)) + ". To prevent this, " + remedy->what};
+  return {"Long outage", "clients give up reconnecting after " + analysis::time_said(seconds(after)) + ". To prevent this, " + remedy->what};
 }
 
 analysis::Sheet client_settings_sheet(const Cluster& cluster) {

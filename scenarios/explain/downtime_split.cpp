@@ -50,7 +50,7 @@ std::string hardware_said(const DowntimeSplit& split) {
   if (split.elections >= least) parts.push_back("elections and restarts (" + minutes_said(split.elections) + ')');
   return "adding machines would save " +
          (split.removable < least ? "almost no downtime" : "at most " + minutes_said(split.removable) + " of downtime a year") +
-         ". The rest comes from " + parts.front() + (parts.size() > 1 ? " and from " + parts.back() : "");
+         ". The remaining downtime comes from " + parts.front() + (parts.size() > 1 ? " and from " + parts.back() : "");
 }
 
 std::string practice_said(const DowntimeSplit::Practice& practice) {

@@ -81,8 +81,8 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
                                            : "the cluster stops";
   if (weakest->what == "region" && world::failover_of(world, cluster) != nullptr) words += " until the failover";
   words += " if " + failure_words(*weakest, subject.zones);
-  if (survived == "zone" || survived == "region") return words + ". " + analysis::capitalized(survival_words(survived, figures));
-  return survived.empty() ? words : words + ". It survives the loss of any one " + survived;
+  if (survived == "zone" || survived == "region") return words + ". However, " + survival_words(survived, figures);
+  return survived.empty() ? words : words + ". However, it survives the loss of any one " + survived;
 }
 
 // For example " and costs an extra 53 USD a month".
@@ -119,7 +119,7 @@ std::string loss_clause(double lost_s) {
 std::string protection_said(const Protection& protection) {
   const SiteLoss &now = protection.now, &then = protection.then;
   const bool loses_less = then.loses_at_most_s != now.loses_at_most_s;
-  return ". If a disaster then destroys the cluster, " + (loses_less ? loss_clause(then.loses_at_most_s.value_or(0)) + " and " : "") +
+  return ". If a disaster destroys the cluster after this change, " + (loses_less ? loss_clause(then.loses_at_most_s.value_or(0)) + " and " : "") +
          analysis::recovery_words(then.elsewhere_s + then.restoring_s);
 }
 

@@ -50,7 +50,7 @@ std::string outage_words(const std::vector<OutageStatement>& outages) {
 void add_stop(const IncidentResult& result, const std::vector<OutageStatement>& outages, analysis::ShortAnswer& answer) {
   if (result.stopped.value.value_or(0) <= 0 || std::ranges::count(outages, OutageStatement::About::partitions, &OutageStatement::about) > 0) return;
   const IncidentResult::Figure& stopped = result.stopped;
-  answer.lines.push_back({"Stopped", "the longest time " + stopped.label + " is " + stopped.text + (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
+  answer.lines.push_back({"Stopped", "the longest period " + stopped.label + " lasts " + stopped.text + (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
 }
 
 // Adds a line about acknowledged data that is lost.
@@ -103,8 +103,8 @@ void add_retries(const Played& played, analysis::ShortAnswer& answer) {
   const std::string successes = all.completed_by_retry == all.client_retries
                                     ? "all retried requests succeed in the end"
                                     : analysis::number_of(all.completed_by_retry, "retry succeeds", "retries succeed");
-  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes + ". Retries multiply the load by " +
-                                         analysis::fixed(times.overall, 2) + " on average, and by " + analysis::fixed(times.peak, 1) + " at the peak"});
+  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes + ". Retries raise the load to " +
+                                         analysis::fixed(times.overall, 2) + " times its normal level on average, and to " + analysis::fixed(times.peak, 1) + " times at the peak"});
 }
 
 void add_exports(const Played& played, analysis::ShortAnswer& answer) {

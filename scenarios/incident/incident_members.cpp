@@ -88,8 +88,8 @@ std::optional<std::string> in_sync_words(const Played& played) {
   }
   if (left == 0) return std::nullopt;
   return fmt::format(
-      "{} the in-sync sets, starting at {}, and {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
-      back == left ? "all are back at " + clock_text(last) : fmt::format("{} still out at the end", analysis::number_of(left - back, "is", "are")));
+      "{} the ISR from {} on. {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
+      back == left ? "All have rejoined by " + clock_text(last) : fmt::format("At the end, {} still missing", analysis::number_of(left - back, "is", "are")));
 }
 
 // Absent unless the cluster has removed a broker that cannot join by itself. The script's own removals do not count.

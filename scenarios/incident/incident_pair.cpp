@@ -25,10 +25,10 @@ std::string in_own_words(const std::string& text, const PairedDesign& design) { 
 // What the reader must know to compare the two.
 std::vector<std::string> pair_notes(const DesignPair& pair) {
   const bool has_same_places = std::ranges::equal(pair[0].played.faults, pair[1].played.faults, {}, &IncidentFault::what, &IncidentFault::what);
-  const char* place = pair[0].hits_leader ? "In each design, the fault hits the place where a leader runs."
+  const char* place = pair[0].hits_leader ? "In each design, the fault hits a location that hosts a leader."
                       : has_same_places   ? "The fault hits the same location in both designs."
                                           : "In each design, the fault hits the first location of that kind.";
-  std::vector<std::string> notes{std::string(place) + " The same fault in another place could have a larger impact."};
+  std::vector<std::string> notes{std::string(place) + " The impact could be larger in a different location."};
   const auto sent = [&](std::size_t side) { return static_cast<double>(pair[side].played.timeline.total.offered); };
   const auto kind = [&](std::size_t side) { return std::string(command_words(cluster_played(pair[side]))); };
   if (pair[0].played.incident.load.kind != workload::Load::Kind::closed &&

@@ -64,12 +64,12 @@ std::string start_words(const PlayedStart& one) {
     if (time >= least_told_step) steps.push_back(analysis::time_said(seconds(time)) + what);
   };
   add(start.sealed, " until operators have unsealed it (assumed)");
-  add(start.open, one.scans ? " to scan the log" : " to load the state");
+  add(start.open, one.scans ? " for log recovery" : " to load the state");
   if (start.replay > start.catch_up)
     add(start.replay, " to replay the log");
   else
-    add(start.catch_up, start.needs_snapshot ? " to receive a snapshot" : " to receive the log");
-  return analysis::time_said(seconds(start.counts())) + ", starting at " + clock_text(one.from) +
+    add(start.catch_up, start.needs_snapshot ? " to receive a snapshot" : " to catch up with the leader");
+  return analysis::time_said(seconds(start.counts())) + " and begins at " + clock_text(one.from) +
          (steps.empty() ? "" : ". This includes " + analysis::listed(steps));
 }
 

@@ -149,12 +149,12 @@ class Headline {
     const Design& first = *named_.first;
     const LossOutcome loss = first.loss(LossKind::zone).value_or(LossOutcome{});
     const std::string zone = first.places.zone,
-                      it = named_.standing.empty() ? "the design '" + first.label + '\'' : "this design";
+                      it = named_.standing.empty() ? "the design '" + first.label + '\'' : "this cluster";
     std::vector<std::string>& sentences = board_.sentences;
     if (survives(loss))
       sentences.push_back(fmt::format("Chance decides whether {} survives a {} outage.", it, zone));
     else if (mark_of(loss) == FailureMark::down)
-      sentences.push_back(fmt::format("A {} outage stops {} for {}.", zone, it, time_said(loss.seconds)));
+      sentences.push_back(fmt::format("A {} outage takes {} down for {}.", zone, it, time_said(loss.seconds)));
     else if (stays_overloaded(loss))
       sentences.push_back(fmt::format("During a {} outage, {} cannot sustain its load.", zone, it));
     else

@@ -173,7 +173,7 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   std::string words;
   for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : ". ") + capitalized(all[i]);
   return all.size() > most
-             ? words + ". The other design also copes better with " + (all.size() == most + 1 ? "one other failure" : "several other failures")
+             ? words + (all.size() == most + 1 ? ". A third type of failure also has" : ". Several more types of failure also have") + " less impact on the other design"
              : words;
 }
 
@@ -192,7 +192,7 @@ std::string less_safe_said(const DesignStanding& chosen, const DesignStanding& o
   const std::string clauses = given_up_said(chosen, other);
   if (clauses.empty()) return {};
   const bool gains_more = given_up(other, chosen).size() > given_up(chosen, other).size();
-  return "less safe than " + name_of_other + (gains_more ? " in some failures" : "") + ". " + clauses;
+  return "less safe than " + name_of_other + (gains_more ? " for some types of failure" : "") + ". " + clauses;
 }
 
 void Shortlist::add(std::uint64_t design, DesignStanding standing) {

@@ -55,7 +55,7 @@ std::string shortage_said(const Claim& limit, const Needs& needs) {
       {"catch_up", "a restarted {broker} cannot catch up"}};
   if (const auto found = of_part.find(limit.subject); found != of_part.end())
     return product_of(needs).words.say(found->second);
-  if (limit.metric == analysis::named::recommended_size) return "the vendor recommends larger machines";
+  if (limit.metric == analysis::named::recommended_size) return "the product's sizing guide recommends larger machines";
   if (limit.metric == analysis::named::rebuild)
     return product_of(needs).words.say("a {broker} takes too long to rebuild");
   if (limit.metric == analysis::named::cost_month) return "the bill exceeds the budget";

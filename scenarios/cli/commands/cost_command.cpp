@@ -64,8 +64,8 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
     std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
-    if (items > 1) line += ", including " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency;
-    line += (items > 1 ? " for " + largest->what : " (" + largest->what + ')');
+    if (items > 1) line += ". The largest item costs " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency;
+    line += " (" + largest->what + ')';
     parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });

@@ -153,7 +153,7 @@ void add_notes(Draft& draft, std::optional<double> down) {
     draft.note(std::string("Not on the bill: ") + what + ". " + hint);
   };
   if (!draft.scenario.operations) draft.note("The scenario names no platform, so the cost assumes Kubernetes with one volume per broker.");
-  if (draft.costs.services.empty()) without("cloud services such as load balancers", "List them under costs.services.");
+  if (draft.costs.services.empty()) without("cloud services (such as load balancers)", "List them under costs.services.");
   const auto can_export = [](const Cluster& cluster) { return cluster.costs.service.exported > 0 || !cluster.support.storages.empty(); };
   if (!has_secondary_storage(draft) && std::any_of(draft.scenario.clusters.begin(), draft.scenario.clusters.end(), can_export))
     without("secondary storage", "Describe it under costs.secondaryStorage.");

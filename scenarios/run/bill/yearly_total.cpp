@@ -133,7 +133,7 @@ std::string break_even_said(const analysis::BreakEvens& evens, const std::functi
     if (even)
       words += fmt::format("{} {} than {}, the total is lowest with {}", words.empty() ? "if an hour of downtime costs" : "; if", side,
                            analysis::rough_money_said(even->hourly, currency), name_of(even->rival));
-  return words.empty() ? "there is no break-even point, because no other design that meets the requirements is cheaper or much more reliable" : words;
+  return words.empty() ? "the cost of downtime does not affect this choice, because no other suitable design is cheaper or much more reliable" : words;
 }
 
 }  // namespace nines::scenarios

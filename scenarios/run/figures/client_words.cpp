@@ -65,7 +65,7 @@ void add_reconnect_parts(const ClientChoice& choice, ClientParts& all, ClientPar
     for (ClientParts* parts : {&all, &few}) parts->of(is_given).others.push_back(setting);
     return;
   }
-  const std::string gives_up = "stop reconnecting after " + analysis::time_said(seconds(clients::gives_up_after(rules, 0).most));
+  const std::string gives_up = "give up reconnecting after " + analysis::time_said(seconds(clients::gives_up_after(rules, 0).most));
   few.of(is_given).verbs.push_back(gives_up);
   all.of(is_given).verbs.push_back(gives_up + " (" + setting + ", and -1 prevents that)");
   all.of(choice.restart_after.has_value()).verbs.push_back("are restarted " + client_time_said(redial.restart) + " after their servers");

@@ -94,7 +94,7 @@ class ClientLibraries(unittest.TestCase):
         self.assertIn("Clients the model assumes that clients use the Java client (REST) and connect through a Kubernetes Service", said)
         self.assertRegex(said, r"After the loss of a node, \d+ % of job workers stall for 2\.\d min")
         self.write("nats-2.14", "library: nats-go")
-        self.assertIn("Clients your clients use nats.go. The model assumes that they stop reconnecting after 2.1 min. "
+        self.assertIn("Clients your clients use nats.go. The model assumes that they give up reconnecting after 2.1 min. "
                       "It also assumes that PingInterval is 2 min", self.text("run c.yaml --method exact"))
 
     def test_a_keep_alive_is_obeyed_and_warned_of_if_the_library_cannot_reach_it(self):

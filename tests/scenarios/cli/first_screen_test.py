@@ -68,7 +68,7 @@ class FirstScreen(unittest.TestCase):
             with self.subTest(call):
                 text = self.nines("advise " + call)
                 self.assertEqual(labels(text)[:2], ["Verdict", "Cost"])
-                self.assertRegex(text, r"Verdict +✓ met for all \d+ requirements")
+                self.assertRegex(text, r"Verdict +✓ met: all \d+ requirements")
                 self.assertRegex(text, r"(?ms)^Recommended: .* Cost +Downtime .*^> .*^  Verdict ")
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
 

@@ -64,7 +64,7 @@ class LongOutage(unittest.TestCase):
     def test_the_commands_name_the_option(self):
         remedy = "set MaxReconnects to -1 in nats.go"
         said = self.call("run nats-three-zones --method exact --jobs 1 --full")
-        self.assertIn("stop reconnecting after 2.1 min (MaxReconnects is 60, and -1 prevents that)", said)
+        self.assertIn("give up reconnecting after 2.1 min (MaxReconnects is 60, and -1 prevents that)", said)
         self.assertIn(remedy, self.call("incident nats-three-zones --fault operator-slip --for 5min"))
         self.assertIn(remedy, self.call("explain nats-three-zones --jobs 1"))
         self.assertIn("Set" + remedy.removeprefix("set"), self.call("advise --profile nats-2.14 --region us-east-1 --load 100/s --jobs 1"))
