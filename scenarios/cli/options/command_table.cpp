@@ -18,22 +18,23 @@ constexpr CommandText command_rows[] = {
      "repeat an earlier run, give its .h5 result file.",
      "nines run camunda-three-zones --load 200/s --set replicas=5 -o answer.h5; nines run clusters/ etcd-five-nodes -o junit.xml -o all.h5", run_scenario},
     {Command::incident, "incident", "incident FILE|NAME [FILE|NAME] [options]", "simulate one failure under load, second by second",
-     "It shows what clients experience when a broker, a zone or a region fails, and how the cluster recovers. Give two scenarios to "
-     "see them side by side.",
+     "The output shows what clients experience when a broker, a zone or a region fails, and how the cluster recovers. Give two scenarios to see "
+     "them side by side.",
      "nines incident camunda-three-zones --fault zone-outage --for 10min; nines incident etcd-three-zones --set regions=3 --fault region-outage; "
      "nines incident camunda-two-zones camunda-three-zones -o film.html; "
      "nines incident camunda-three-zones --length 15min --rate 200/s -o zone-dies.h5",
      incident},
-    {Command::replay, "replay", "replay FILE [options]", "show one outage of a saved result, event by event",
-     "The command can also write the outage as an animation for the browser.",
+    {Command::replay, "replay", "replay FILE [options]", "show one outage from a saved result, event by event",
+     "You can also save the outage as an animation and watch it in a browser.",
      "nines run camunda-three-zones -o answer.h5; nines replay answer.h5 --outage 17 -o outage.html", replay},
     {Command::explain, "explain", "explain FILE|NAME [options]", "show what causes the downtime and how to reduce it",
-     "It also lists the single points of failure, and can draw the cluster as a diagram.", "nines explain camunda-three-zones", explain},
-    {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario", "The bill names the source of every price.",
+     "The command also lists the single points of failure and can draw a diagram of the cluster.", "nines explain camunda-three-zones", explain},
+    {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario",
+     "The bill shows where each price comes from.",
      "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
     {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]", "compare designs, or check a change in CI",
-     "It compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, the command fails if the second scenario "
-     "is worse than the first.",
+     "The command compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, the command fails if the second "
+     "scenario is worse than the first.",
      "nines compare clusters/ --base origin/main --policy safety --enforce; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
     {Command::sweep, "sweep", "sweep FILE|NAME [options]", "evaluate many variants of a scenario",
      "List the values to try with --vary, or under 'sweep:' in the scenario. The result shows which designs are worth their cost.",
@@ -50,20 +51,20 @@ constexpr CommandText command_rows[] = {
     {Command::serve, "serve", "serve [FILE|NAME] [options]", "edit a design in the browser and see the results change",
      "The command starts a web server and prints the address of the page.", "nines serve; nines serve mine.yaml --port 8080", serve_page},
     {Command::merge, "merge", "merge FILE... [options]", "combine the shards of a sweep or a batch",
-     "FILE is the result file that you gave to each shard with -o. FILE can also be a journal, which is the folder in which the shards record their "
+     "FILE is the output file that you passed to each shard with -o. You can also give the journal, the folder where the shards record their "
      "progress.",
      "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge},
     {Command::submit, "submit", "submit FILE|NAME... -o RESULT [options]", "prepare a sweep or a batch for Slurm or Kubernetes",
-     "It prints a Slurm script or a Kubernetes manifest that runs the work in shards.",
+     "The command prints a Slurm script or a Kubernetes manifest that runs the work in shards.",
      "nines submit big.yaml -o big.h5 --engine slurm --shards 100 >big.sh && sh big.sh", submit},
     {Command::fuzz, "fuzz", "fuzz [options]", "search for bugs in the simulator's Raft implementation",
-     "The command simulates randomly generated clusters with random failures, and checks every simulated event.", "nines fuzz --seconds 600 --jobs 8", fuzz},
+     "The command generates random clusters, injects random failures and checks every simulated event.", "nines fuzz --seconds 600 --jobs 8", fuzz},
     {Command::validate, "validate", "validate FILE|FOLDER|NAME... [options]", "check a scenario or another input file for errors",
      "The command also reports what kind of input each file is. With --explain, it prints every value in a scenario, and where that value comes "
      "from.",
      "nines validate my-cluster.yaml --explain", validate},
     {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices|clients] [options]", "list the built-in scenarios",
-     "By default, it shows a few scenarios to start from. To see a complete list, name a category, such as 'scenarios' or 'profiles'.",
+     "By default, nines shows only a few that make good starting points. To see a complete list, name a category, such as 'scenarios' or 'profiles'.",
      "nines list profiles", list},
     {Command::init, "init", "init [FILE] [options]", "create a scenario file",
      "If you give a region and a load, nines sizes the cluster for you. Otherwise it writes an example scenario. To copy a built-in scenario or a "
@@ -78,7 +79,7 @@ constexpr CommandText command_rows[] = {
      "mine.yaml",
      import_deployment},
     {Command::schema, "schema", "schema [options]", "print the format of scenario files",
-     "It describes every key, with its allowed values and its default.",
+     "The output describes every key, with its allowed values and its default.",
      "nines schema -o nines.schema.json; nines schema --format markdown -o format.md", schema},
     {Command::completion, "completion", "completion bash|zsh|fish", "print a shell completion script",
      "The script completes commands, options and built-in names.", "source <(nines completion bash)", completion},

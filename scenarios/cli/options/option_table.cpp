@@ -85,8 +85,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_run | bit(Command::merge), texts(a.answer_paths), Option::in_output},
       {"out,o", "FILE",
        "Also write the result to FILE. Use .h5, .csv or .jsonl to save all designs. Use .html (with charts), .json, .md, .txt or .xml (JUnit) to "
-       "save the summary. You can repeat this option. nines records the sweep's progress in a journal, which it stores in the same directory as the "
-       "first output file",
+       "save the summary. You can repeat this option. nines records the sweep's progress in a journal next to the first output file",
        of_space, texts(a.answer_paths), Option::in_output},
       {"out,o", "FILE",
        "Also write the result to FILE. The extension must be .html (an animation), .h5, .json, .csv, .md or .txt. You can repeat this option",
@@ -94,7 +93,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"out,o", "FILE",
        "Also write the outage to FILE. The extension must be .html (an animation), .json (the event log) or .txt. You can repeat this option",
        of_replay, texts(a.answer_paths), Option::in_output},
-      {"outage", "N", "Show outage number N (default: the longest outage). The result file lists the outages in its 'outages' group, numbered from 0",
+      {"outage", "N",
+       "Show outage number N (default: the longest outage). Outages are numbered from 0 and listed in the 'outages' group of the result file",
        of_replay, whole<std::uint64_t>(a.replay.outage, 0, 1'000'000'000'000)},
       {"out,o", "FILE",
        "Also write the result to FILE. The extension must be .html, .json, .csv, .md or .txt. With --gate, you can also use .xml (JUnit). You can "
@@ -112,16 +112,15 @@ std::vector<Option> options_into(Arguments& a) {
        "sweep' or 'nines advise', nines extracts the best design",
        bit(Command::report), text(a.write), Option::in_output},
       {"only", "POINT",
-       "Choose which design --write extracts. Give the design's number, or the value of a setting that the sweep varies, such as 'members=5'. You "
-       "can repeat this option",
+       "Choose which design --write extracts. Select it by number or by a sweep parameter, such as 'members=5'. You can repeat this option",
        bit(Command::report), texts(a.sweep.only), Option::in_output},
       {"format", "KIND",
-       "Read a saved .h5 result and print its designs, instead of creating an HTML report. Choose 'csv' or 'jsonl' for all figures, or 'json' for "
-       "each design's verdict (overall result) and the table that compares the designs",
+       "Read a saved .h5 result and print its designs, instead of creating an HTML report. Choose 'csv' or 'jsonl' for all figures. Choose 'json' "
+       "for the comparison table and each design's verdict (overall result)",
        bit(Command::report), choice(a.format, "csv jsonl json"), Option::in_output},
       {"scorecard", "",
-       "With '--format json', print each design's scorecard instead of the comparison table. A scorecard lists the design's metrics, and what each "
-       "failure does to clients and data",
+       "With '--format json', print each design's scorecard instead of the comparison table. A scorecard lists the design's metrics and shows how "
+       "each failure affects clients and data",
        bit(Command::report), flag(a.full), Option::in_output},
       {"out,o", "FILE", "Write to FILE instead of standard output", of_import | of_init | bit(Command::schema), text(a.out), Option::in_output},
       {"cloud", "NAME", "The cloud provider: 'aws', 'azure', 'gcp' or 'hetzner' (default: inferred from the region)", of_needs,
@@ -134,8 +133,8 @@ std::vector<Option> options_into(Arguments& a) {
        shaping | Option::in_designs},
       {"data-in", "AREA", "Keep all data and backups within this area. Give 'eu' or a country, such as 'germany'", of_advise, text(business.data_in), requirement},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s). If the rate does not say what it counts, nines reads "
-       "it as process instances for Camunda, and as log entries for other products",
+       "The load, such as 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s). A plain rate such as 200/s counts process instances "
+       "for Camunda and log entries for other products",
        of_needs, stated_load(business.load), requirement},
       {"peak", "RATE", "The peak load that the cluster must sustain (default: 25% above --load)", of_needs, stated_load(business.peak), requirement},
       {"growth", "SHARE", "The yearly load growth, such as 40%. The recommendation then includes a three-year plan", of_advise,
@@ -143,10 +142,10 @@ std::vector<Option> options_into(Arguments& a) {
       {"busiest-day", "N", "The number of process instances on the busiest day, such as 150k", of_advise,
        count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
       {"busy-hours", "N",
-       "The number of hours per day during which process instances are started. When you size the whole installation, the default is 8 hours",
+       "How many hours a day clients start process instances. When you size the whole installation, the default is 8 hours",
        of_advise, hours(business.busy_hours), requirement},
       {"working-days", "N",
-       "The number of days per year on which process instances are started. When you size the whole installation, the default is 250 days", of_advise,
+       "How many days a year clients start process instances. When you size the whole installation, the default is 250 days", of_advise,
        count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
       {"tasks", "N",
        "The number of tasks per process instance (default: 1). If you are unsure, use 10. Count child process instances as part of --load", of_needs,
@@ -155,26 +154,28 @@ std::vector<Option> options_into(Arguments& a) {
        "Read the process from this BPMN file, and count its tasks and log records. If the process calls other processes, repeat the option for each "
        "of their files",
        of_advise, texts(business.bpmn), requirement},
-      {"process", "ID", "The main process in the BPMN files (default: the first process that is not called by another)", of_advise,
+      {"process", "ID", "The main process in the BPMN files (default: the first one that no other process calls)", of_advise,
        text(business.process_name), requirement},
       {"branch", "ID=SHARE",
-       "The share of process instances that follow the BPMN sequence flow, or trigger the boundary event, with this ID. For example, 'rejected=5%' "
-       "means that 5% of instances follow the flow 'rejected'. You can repeat this option",
+       "How often a branch of the process is taken. ID names a sequence flow or a boundary event in the BPMN file. For example, 'rejected=5%' means "
+       "that 5% of instances follow the flow 'rejected'. You can repeat this option",
        of_advise, texts(business.branches), requirement},
-      {"repeat", "ID=N", "The number of times that the BPMN multi-instance or loop activity with this ID runs. You can repeat this option", of_advise,
+      {"repeat", "ID=N", "How many times an activity runs. ID names a loop or a multi-instance activity in the BPMN file. You can repeat this option",
+       of_advise,
        texts(business.repeats), requirement},
-      {"payload", "SIZE", "The total size of one process instance's variables, such as 11KB (default: 0.5KiB)", of_advise, payload(business.payload_bytes), requirement},
+      {"payload", "SIZE", "The total size of the variables in one process instance, such as 11KB (default: 0.5KiB)",
+       of_advise, payload(business.payload_bytes), requirement},
       {"duration", "TIME", "How long a process instance runs, such as 5days", of_advise,
        duration(business.runs_for, 1ms, century, "a duration such as 5days"), requirement},
       {"running", "N", "The number of process instances that run at the same time, such as 1M. Use this option instead of --duration", of_advise,
        count(business.running, 1, 1e10, "a number of instances, such as 1M"), requirement},
       {"whole", "",
-       "Size the whole installation, including components such as Elasticsearch and Keycloak, not only the brokers. Any of --tasks, --bpmn, "
-       "--retention, --optimize-retention, --storage, --hosting or --with also turns this on",
+       "Size the whole installation, not just the brokers. This includes components such as Elasticsearch and Keycloak. This option is implied by "
+       "--tasks, --bpmn, --retention, --optimize-retention, --storage, --hosting and --with",
        of_advise, flag(business.whole), requirement},
       {"retention", "TIME", "How long process history is kept (default: 30days). For Kafka, NATS and Redpanda, this option sets the message retention",
        of_advise, duration(business.retention, 1min, century, "a duration such as 30days"), requirement},
-      {"optimize-retention", "TIME", "How long Optimize keeps its history (default: the value of --retention, or 180days without that option)",
+      {"optimize-retention", "TIME", "How long Optimize keeps its history (default: the value of --retention, or 180days if you set neither)",
        of_advise, duration(business.optimize_retention, 1min, century, "a duration such as 180days"), requirement},
       {"storage", "KIND",
        "The secondary storage, which is the database that Camunda exports to. Choose 'elasticsearch' (default), 'opensearch' or 'rdbms'. "
@@ -189,10 +190,11 @@ std::vector<Option> options_into(Arguments& a) {
       {"latency", "TIME", "The maximum p99 latency of a process instance, such as 500ms. Time spent in job workers does not count", of_advise,
        duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
       {"currency", "CODE",
-       "The currency for the budget and all costs, such as EUR. By default, nines uses the currency that you give in the budget. If the budget "
-       "names no currency, nines uses the currency of the downtime cost. If neither names one, it uses the currency of the price list",
+       "The currency for the budget and all costs, such as EUR. The default is the currency of --budget, or else that of --downtime-cost. If "
+       "neither specifies a currency, nines uses the currency of the price list",
        of_advise, text(business.currency, is_currency_code, "a currency such as EUR"), requirement},
-      {"sites", "YAML", "Use your own data centres instead of a cloud. It is easier to describe them in a requirements file than with this option", of_advise,
+      {"sites", "YAML", "Use your own data centres instead of a cloud. It is easier to describe them in a requirements file than on the command line",
+       of_advise,
        yaml(premises, read_sites, &Premises::sites_text, "up to three sites, such as '{berlin: {halls: 2}, hamburg: {}, leipzig: {small: true}}'"),
        shaping | Option::in_designs},
       {"round-trips", "YAML", "The round-trip times between your data centres", of_advise,
@@ -217,12 +219,14 @@ std::vector<Option> options_into(Arguments& a) {
        flag(business.has_maintenance_window), requirement},
       {"zones", "N", "The minimum number of zones (default: 3)", of_needs, whole(a.needs.zones, 1, most_zones_of_a_region), Option::recorded | Option::in_requirements},
       {"rpo", "TIME",
-       "The RPO, such as 1h. It limits how much data may be lost when a zone or region is destroyed. Use 0s to allow no data loss. By default, "
-       "nines accepts the data loss that daily backups allow (24 hours)",
+       "The RPO, such as 1h. It limits how much data may be lost when a zone or region is destroyed. Use 0s if no data may be lost. By default, "
+       "nines accepts the loss of up to 24 hours of data, as with daily backups",
        of_advise, duration(a.needs.lost_data, 0s, century, "a duration such as 1h, or 0s"), shaping | Option::in_requirements, "max-loss"},
       {"rto", "TIME", "The RTO, such as 1h. It limits the mean time to recover after a zone or region is destroyed", of_advise,
        duration(a.needs.recovery, 0s, century, "a duration such as 1h"), Option::recorded | Option::in_requirements, "max-recovery"},
-      {"rebuild", "TIME", "Only for Kafka: the time within which a broker that has lost its disk must copy its data again (default: 8h)", of_advise,
+      {"rebuild", "TIME",
+       "How long a Kafka broker may take to re-replicate its data after it loses its disk (default: 8h). This option applies only to Kafka",
+       of_advise,
        duration(a.needs.rebuild, 1min, century, "a duration such as 24h"), shaping | Option::in_requirements},
       {"no-margin", "",
        "Drop the safety margin, and accept a design whose estimated throughput only just covers the load. By default, nines requires a design to "
@@ -248,12 +252,12 @@ std::vector<Option> options_into(Arguments& a) {
        "Also write the result to FILE. Use .h5, .csv or .jsonl to save all designs. Use .html (with charts), .json, .md or .txt to save the "
        "recommendation. You can repeat this option",
        of_advise, texts(a.answer_paths), Option::in_output},
-      {"space", "FILE", "Also write the candidate designs to a sweep file. 'nines sweep' can then spread their evaluation over several computers",
+      {"space", "FILE", "Also write the candidate designs to a sweep file. You can then evaluate them on several machines with 'nines sweep'",
        of_advise, text(a.space), Option::in_output},
       {"write", "FILE", "Write the recommended scenario to FILE (default: advice.yaml)", of_advise, text(a.write), Option::in_output},
       {"helm", "FILE",
-       "Also write values for Camunda's Helm chart (8.8 to 8.10) to FILE. nines also writes a scenario file that reads these values, in the same "
-       "directory as FILE",
+       "Also write values for Camunda's Helm chart (8.8 to 8.10) to FILE. In the same directory, nines writes a scenario file that reads these "
+       "values",
        of_needs | of_run | of_import, text(a.helm), Option::in_output},
       {"helm", "FILE",
        "Write values for Camunda's Helm chart (8.8 to 8.10) to FILE. The values describe the cheapest design that meets all requirements under "
@@ -282,15 +286,15 @@ std::vector<Option> options_into(Arguments& a) {
        "nines applies the failure to the leader, or to the leader's node, zone or region",
        of_incident, text(a.incident.fault.on), Option::recorded},
       {"incident", "NAME",
-       "Simulate the incident that the scenario defines under this name (default: the first one). If the scenario defines no incidents, nines "
-       "simulates the loss of a zone",
+       "Choose which of the scenario's incidents to simulate (default: the first one). If the scenario defines no incidents, nines simulates the "
+       "loss of a zone",
        of_incident, text(a.incident.name), Option::recorded},
       {"length", "TIME", "How much time to simulate, such as 10min", of_incident, duration(a.incident.length, 1s, 168h, "a duration from 1s to 7days"), Option::recorded},
       {"rate", "RATE", "Send requests at this rate, such as 100/s or 1MB/s, regardless of how long the responses take", of_incident,
        sent_load(a.incident.rate), Option::recorded},
       {"clients", "N", "Generate the load with N clients instead of a fixed --rate. Each client waits for a response before it sends its next request",
        of_incident, whole(a.incident.clients, 1, 1'000'000), Option::recorded},
-      {"flow-control", "off", "Turn off flow control, so that the cluster accepts every request, no matter how many are already waiting", of_incident,
+      {"flow-control", "off", "Turn off flow control. The cluster then accepts every request, no matter how many are already waiting", of_incident,
        single_word(a.incident.without_flow_control, "off"), Option::recorded},
       {"drill", "FILE",
        "Write instructions for a failure drill to FILE, in Markdown. They explain how to cause the chosen failure (--fault) in a real cluster, and "
@@ -300,22 +304,26 @@ std::vector<Option> options_into(Arguments& a) {
        "Compare the predicted effect of the failure (--fault) with a real request log. FILE is a CSV file with the columns 'sent_s', 'latency_s', "
        "'result' and 'client'",
        of_incident, text(a.observed.log), Option::in_logs},
-      {"fault-at", "TIME", "When the failure began, counted from the first request (default: at the first failed or slow request)", of_incident,
+      {"fault-at", "TIME",
+       "When the failure began, relative to the first request in the log. By default, nines assumes that it began when requests started to fail or "
+       "slow down",
+       of_incident,
        duration(a.observed.fault_at, 0s, 24h, "a duration such as 60s"), Option::in_logs},
       {"column", "WHAT=NAME",
        "Tell nines which column of your log holds a field. WHAT is the field ('sent', 'latency', 'end', 'result' or 'client'), and NAME is the "
        "column's name. You can repeat this option",
        of_incident, request_columns(a.fit.columns), Option::in_logs},
       {"success", "RESULT,...",
-       "The values in the result column that count as success, such as '200,404' (default: 'ok', 'true', 200 to 399 and similar values)", of_incident,
+       "Count these values in the result column as success, such as '200,404'. By default, nines accepts 'ok', 'true', 200 to 399 and similar values",
+       of_incident,
        list(
            a.fit.columns.successes, [](std::string_view result) { return !result.empty(); }, "results such as 200,404"),
        Option::in_logs},
       {"observed", "FILE", "Compare the predicted downtime with a log of the cluster's real outages", of_run, text(a.observed.log), Option::in_logs},
       {"shortest", "TIME",
-       "The shortest outage that your log records (default: 1min). nines leaves shorter outages out of both the log and the prediction", of_run,
+       "The shortest outage that your log records (default: 1min). Shorter outages are ignored in both the log and the prediction", of_run,
        duration(a.observed.shortest, 0s, 24h, "a duration such as 5min"), Option::in_logs},
-      {"against", "reference", "List only how the cluster differs from Camunda's reference architecture, and how much downtime each difference causes",
+      {"against", "reference", "Show only the differences from Camunda's reference architecture, and how much downtime each one causes",
        bit(Command::explain), single_word(a.against_reference, "reference")},
       {"region", "NAME", "Move the cluster to another region or city, such as 'eu-central-1' or 'frankfurt'. The zones keep their names", of_changing,
        setting(a.settings, "region"), Option::in_scenario},
@@ -325,8 +333,8 @@ std::vector<Option> options_into(Arguments& a) {
        of_changing, setting(a.settings, "rtt"), Option::in_scenario},
       {"machine", "TYPE", "Run the brokers on another machine type, such as m7i.xlarge", of_changing, setting(a.settings, "machine"), Option::in_scenario},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. If the rate does not say what it counts, nines reads it as process instances "
-       "for Camunda, and as log entries for other products",
+       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. A plain rate such as 200/s counts process instances for Camunda and log entries "
+       "for other products",
        of_changing, setting(a.settings, "load"), Option::in_scenario},
       {"tasks", "N", "The number of tasks per process instance", of_changing, setting(a.settings, "tasks"), Option::in_scenario},
       {"set", "PATH=VALUE",
@@ -337,8 +345,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_changing, pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
       {"method", "KIND",
        "Choose 'simulate' (default), 'exact', 'auto' or 'rare'. With 'exact', the result is computed analytically in about a second. With 'auto', "
-       "nines uses 'exact' where possible, and simulates otherwise. Use 'rare' to estimate failures that almost never occur in an ordinary "
-       "simulation",
+       "nines uses 'exact' where possible, and simulates otherwise. Use 'rare' if failures are too infrequent to show up in an ordinary simulation",
        of_run, choice(a.method, "simulate exact auto rare"), Option::recorded | Option::in_method},
       {"method", "KIND",
        "Choose 'simulate', 'exact' or 'auto'. With 'exact', the results are computed analytically in about a second. With 'auto', nines uses 'exact' "
@@ -346,7 +353,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_compare, choice(a.method, "simulate exact auto"), Option::recorded | Option::in_method},
       {"method", "KIND",
        "Choose 'simulate', 'exact', 'auto' or 'adaptive'. With 'exact', the results are computed analytically. With 'auto', nines uses 'exact' if "
-       "that method supports every design, and simulates otherwise. With 'adaptive', it computes all designs analytically and then simulates the "
+       "that method supports every design, and simulates otherwise. With 'adaptive', it evaluates all designs analytically and then simulates the "
        "best ones. The default is 'simulate' for a sweep that is defined in a file. If you use only --vary, the default is 'exact' where possible",
        of_space, choice(a.method, "simulate exact auto adaptive"), Option::recorded | Option::in_method},
       {"vary", "NAME=A,B,...",
@@ -355,8 +362,7 @@ std::vector<Option> options_into(Arguments& a) {
        "combinations",
        of_space, assignments(a.sweep.varied, "NAME=VALUE,VALUE, for example members=3,5"), Option::recorded, "axis"},
       {"only", "POINT",
-       "Evaluate only some of the designs. Give a design's number, or the value of a setting that the sweep varies, such as 'members=5'. You can "
-       "repeat this option",
+       "Evaluate only some of the designs. Select them by number or by a sweep parameter, such as 'members=5'. You can repeat this option",
        of_space, texts(a.sweep.only), Option::recorded},
       {"list", "", "Print the designs without evaluating them", of_sweep, flag(a.sweep.list)},
       {"dry-run", "", "Print the number of designs and the estimated run time, without running the sweep", of_sweep, flag(a.sweep.dry_run)},
@@ -373,9 +379,9 @@ std::vector<Option> options_into(Arguments& a) {
       {"keep-journal", "", "Keep the journal of a batch after the result is written", of_run, flag(a.sweep.keep_journal), Option::in_method},
       {"engine", "KIND", "Choose 'slurm' for a job array, or 'kubernetes' for an Indexed Job", of_submit, choice(a.submit.engine, "slurm kubernetes")},
       {"shards", "N", "Split the work into N shards. Each shard should run for at least 30 seconds", of_submit, whole(a.submit.shards, 2u, most_shards)},
-      {"image", "NAME", "The container image, which must have nines in its PATH", of_submit, text(a.submit.image)},
+      {"image", "NAME", "The container image to run. It must have nines in its PATH", of_submit, text(a.submit.image)},
       {"storage-class", "NAME",
-       "The storage class of a shared file system, which lets the pods run on several nodes. Without this option, all pods run on one node",
+       "The storage class for a shared file system. The pods need one to run on several nodes. Without this option, all pods run on one node",
        of_submit, text(a.submit.storage_class)},
       {"write", "FILE", "Pick the cheapest design that meets all requirements under 'expect:', and write it to FILE as a scenario", of_sweep,
        text(a.write), Option::in_output},
@@ -384,7 +390,7 @@ std::vector<Option> options_into(Arguments& a) {
            a.sweep.metrics, [](std::string_view name) { return !name.empty(); }, "names of metrics with commas between them"),
        Option::in_output},
       {"sort", "NAME",
-       "Sort the table by a varied setting or by a metric (default: cost). For a metric, the best value comes first. Append ':asc' or ':desc' to set "
+       "Sort the table by a sweep parameter or a metric (default: cost). For a metric, the best value comes first. Append ':asc' or ':desc' to set "
        "the order",
        of_sweeps, text(a.sweep.sort), Option::in_output},
       {"pass", "KIND",
@@ -392,12 +398,12 @@ std::vector<Option> options_into(Arguments& a) {
        "design is enough. The default is 'all' for a sweep that is defined in a file, and 'any' if you use only --vary",
        of_sweeps | of_submit, choice(a.sweep.pass, "all any")},
       {"enforce", "",
-       "Base the exit code and the JUnit report on all of nines' checks, not only on the requirements under 'expect:'. The command then also exits "
-       "with code 4 if a design cannot work (for example, it is too small), or if the product does not support the design",
+       "Enforce all checks, not just the requirements under 'expect:'. The command then also exits with code 4 if a design cannot work (for "
+       "example, because it is too small) or if the product does not support it. The JUnit report uses the same checks",
        of_run | of_sweeps | of_submit, flag(a.enforce)},
       {"resume", "", "Resume an earlier sweep from its journal (the record of its progress)", of_sweep, flag(a.sweep.resume)},
       {"keep-journal", "", "Keep the journal (the record of the sweep's progress) after the result is written", of_sweep, flag(a.sweep.keep_journal)},
-      {"years", "N", "The number of simulated years in each simulation run", of_simulating | of_space, setting(a.settings, "simulation.years"), Option::in_method},
+      {"years", "N", "How many years to simulate in each run", of_simulating | of_space, setting(a.settings, "simulation.years"), Option::in_method},
       {"replications", "R", "The number of independent simulation runs. This option has nothing to do with data replication",
        of_simulating | of_space, setting(a.settings, "simulation.replications"), Option::in_method},
       {"seed", "S", "The random seed, a whole number. The same seed gives the same result", of_answering | of_compare | of_incident | of_space,
@@ -407,11 +413,12 @@ std::vector<Option> options_into(Arguments& a) {
        "Choose 'sleep' (default) to let the simulation skip idle periods, or 'full' to simulate every message. Both give the same result",
        of_simulating | of_space, setting(a.settings, "simulation.fidelity", "sleep full"), Option::in_method},
       {"jobs,j", "N", "Use N threads (default: one per processor). This does not change the result", all_commands, whole(a.jobs, 1, 1024), Option::in_general},
-      {"profile", "NAME", "Test only this product profile (default: all profiles, and random mixtures of their rules)", of_fuzz,
+      {"profile", "NAME", "Test only this product profile. By default, nines tests all profiles, as well as random combinations of their rules",
+       of_fuzz,
        text(a.profile, "@profiles")},
       {"max-time", "TIME",
-       "Stop after this time, such as 60s. Within this limit, the simulation keeps running until it is clear whether each requirement under "
-       "'expect:' is met. In a batch, the limit applies to each scenario",
+       "Stop after this time, such as 60s. Up to this limit, nines keeps simulating until every requirement under 'expect:' clearly passes or "
+       "fails. In a batch, the limit applies to each scenario",
        of_answering | of_compare | of_space, duration(a.max_time, 1ns, century, "a duration such as 60s or 10min"), Option::in_method},
       {"relative-error", "SHARE",
        "Simulate until the downtime estimate reaches this relative precision. For example, 5% means a confidence interval of plus or minus 5% of "
@@ -426,23 +433,22 @@ std::vector<Option> options_into(Arguments& a) {
        "'operations.downtimeCost'",
        of_cost, share(a.uptime, 0, 1, "a share of time, for example 99.95%")},
       {"currency", "CODE", "Print costs in this currency, such as EUR", of_answering | of_compare | of_cost | of_space, currency(a.settings), Option::in_output},
-      {"as-of", "DATE", "Warn about prices that are more than six months old on this date (default: today)", of_cost,
+      {"as-of", "DATE", "Check the age of the prices as of this date (default: today). nines warns if a price is more than six months old", of_cost,
        parsed(a.as_of, cost::read_date, "a day such as 2026-07-20")},
-      {"only-replication", "K", "Perform only simulation run number K, counted from 0. Use this option to reproduce a simulation run that failed",
+      {"only-replication", "K", "Simulate only run K. Runs are numbered from 0. Use this option to reproduce a failed run",
        of_run, whole<std::uint64_t>(a.only_replication, 0, 1'000'000'000'000), Option::recorded | Option::in_method},
       {"elements", "N",
        "The number of monitored elements, such as nodes, including those that never failed. If the log does not name any elements, the default is 1",
        of_fit, whole<std::uint64_t>(a.fit.elements, 1, 1'000'000'000)},
       {"window", "TIME",
-       "The length of time that your incident log covers, such as 3years. You can omit this option if the log is the result of a Prometheus query",
+       "How much time your incident log covers, such as 3years. You can omit this option if the log is the result of a Prometheus query",
        of_fit | of_run, duration(a.fit.window, 1ns, century, "a duration such as 3years or 90days"), Option::in_logs},
       {"scope", "KIND",
-       "The kind of element that fails in the log: 'broker', 'node', 'rack', 'zone', 'region' or 'cluster'. The default is 'node', or 'cluster' if "
-       "the log records outages of a whole system",
+       "The kind of element that the logged failures affect: 'broker', 'node', 'rack', 'zone', 'region' or 'cluster'. The default is 'node', or "
+       "'cluster' if the log records outages of a whole system",
        of_fit, text(a.fit.scope, "broker node rack zone region cluster")},
       {"effect", "KIND",
-       "What each failure in the log does to the element that it hits. The default is 'stop', in which the affected brokers crash and restart with "
-       "their data",
+       "The effect of each logged failure. The default is 'stop', which means that the affected brokers crash and restart with their data intact",
        of_fit, text(a.fit.effect, "stop planned-stop pause cut cut-out cut-one-way cut-clients replace corrupt hung-disk export-stop")},
       {"column", "WHAT=NAME",
        "Tell nines which column of your log holds a field. WHAT is the field ('start', 'end', 'duration', 'element' or 'cause'), and NAME is the "
@@ -462,11 +468,12 @@ std::vector<Option> options_into(Arguments& a) {
       {"gaps", "KIND", "How to treat missing Prometheus samples: as 'unknown' (default), 'down' or 'up'", of_fit | of_run,
        choice(a.fit.columns.gaps, "unknown down up"), Option::in_logs},
       {"update", "",
-       "Start from the failure rates in a catalogue (see --catalog) and adjust them to your log, instead of estimating the rates from the log "
+       "Start from the failure rates in a catalogue (see --catalog) and adjust them to your log. By default, nines estimates the rates from the log "
        "alone. Use this option if the log contains few failures",
        of_fit, flag(a.fit.update)},
-      {"catalog", "NAME", "The name or file of the catalogue of failure rates that --update starts from (default: 'public-cloud')", of_fit, text(a.fit.catalog)},
-      {"open-until", "TIME", "The end time to assume, such as 2025-12-31, if the log does not say when an outage ended", of_fit | of_run,
+      {"catalog", "NAME", "The catalogue of failure rates to use with --update. Give a name or a file (default: 'public-cloud')",
+       of_fit, text(a.fit.catalog)},
+      {"open-until", "TIME", "If an outage in the log has no end time, assume that it ended at this time, such as 2025-12-31", of_fit | of_run,
        text(a.fit.columns.open_until), Option::in_logs},
       {"time-format", "FORMAT",
        "The timestamp format, such as '%m/%d/%Y %H:%M'. By default, nines detects ISO 8601, common date formats and Unix time", of_fit | of_run,
@@ -477,10 +484,11 @@ std::vector<Option> options_into(Arguments& a) {
       {"values,f", "FILE", "A Helm values file, for 'nines import helm'. You can repeat this option, and later files override earlier ones",
        of_import, texts(a.import_options.values)},
       {"chart-version", "VERSION",
-       "The version of Camunda or of its Helm chart (default: the version in the imported files). If those files name no version, nines infers it "
-       "from the settings that they use, and usually assumes 8.9 or 8.7",
+       "The version of Camunda or of its Helm chart (default: the version in the imported files). If the files do not specify a version, nines "
+       "infers it from their settings. The result is usually 8.9 or 8.7",
        of_import, text(a.import_options.settings.chart_version, "8.5 8.6 8.7 8.8 8.9 8.10")},
-      {"profile", "NAME", "Choose 'kafka-kraft-4' to import only Kafka's controllers (by default, nines detects the product from the imported files)", of_import,
+      {"profile", "NAME", "Choose 'kafka-kraft-4' to import only Kafka's controllers. By default, nines detects the product from the imported files",
+       of_import,
        text(
            a.import_options.settings.profile,
            [](std::string_view name) { return name == kafka_partitions_profile || name == kafka_controllers_profile; },
@@ -497,12 +505,12 @@ std::vector<Option> options_into(Arguments& a) {
        "The region or city in which the cluster runs, such as 'eu-central-1' or 'frankfurt'. For several regions, give one name for each", of_import,
        region_names(a.import_options.settings.regions)},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. If the rate does not say what it counts, nines reads it as process instances "
-       "for Camunda, and as log entries for other products",
+       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. A plain rate such as 200/s counts process instances for Camunda and log entries "
+       "for other products",
        of_import, stated_load(a.import_options.load, 1'000'000)},
       {"tasks", "N", "The number of tasks per process instance (default: 1)", of_import,
        count(a.import_options.tasks, 0, 10'000, "a number from 0 to 10,000")},
-      {"base", "REVISION", "Compare the scenario with its own version at this git revision, such as 'origin/main'", of_compare,
+      {"base", "REVISION", "Compare the scenario with the same file at this git revision, such as 'origin/main'", of_compare,
        text(a.base, is_revision, "a revision of git such as origin/main; it cannot begin with '-'"), Option::recorded},
       {"gate", "", "Exit with code 5 if the second scenario is worse than the first", of_compare, flag(a.gate), Option::recorded},
       {"policy", "NAME",
@@ -510,12 +518,12 @@ std::vector<Option> options_into(Arguments& a) {
        "not make the command fail",
        of_compare, gate_policy(a.gates, a.gate), Option::recorded},
       {"in-place", "",
-       "Also check that a running cluster can be changed safely from the first scenario to the second. This check always runs if you combine "
+       "Also check that you can safely migrate a running cluster from the first scenario to the second. This check always runs if you combine "
        "--policy with --base",
        of_compare, flag(a.gates.is_in_place), Option::recorded},
       {"confirm", "STEP,...",
-       "Confirm that you have prepared for a risky step that nines would otherwise reject, such as 'fewer-brokers'. To confirm that you have "
-       "reviewed a change that nines cannot assess, give 'change:NAME' as shown in the output. You can repeat this option",
+       "Confirm that you have prepared for a risky step that nines would otherwise reject, such as 'fewer-brokers'. If nines cannot assess a "
+       "change, review it yourself and confirm it with 'change:NAME', as shown in the output. You can repeat this option",
        of_compare, confirmed_steps(a.gates), Option::recorded},
       {"fail-on", "METRIC,...",
        "Choose what to check. Each item is a metric, a pattern such as 'capability.*.uptime', or one of the checks 'load', 'spot', 'disks', 'alarms' "
@@ -527,12 +535,13 @@ std::vector<Option> options_into(Arguments& a) {
        tolerances(a.gates.tolerances), Option::recorded},
       {"enforce", "", "Exit with code 7 if nines cannot assess a change that may matter. To accept such a change, name it with --confirm", of_compare,
        flag(a.enforce), Option::recorded},
-      {"all-changes", "", "Treat every change that nines does not recognise as a possible risk, even if it is unrelated to data, quorum or capacity",
+      {"all-changes", "", "Treat every unrecognised change as a possible risk, even if it is unrelated to data, quorum or capacity",
        of_compare, flag(a.gates.counts_all_changes), Option::recorded},
       {"strict", "", "Exit with code 7 if a difference between the scenarios is statistically uncertain, or if a metric cannot be compared",
        of_compare, flag(a.gates.strict), Option::recorded},
       {"full", "", "Print every row of the table, followed by all details", of_sweeps, flag(a.full), Option::in_output},
-      {"full", "", "Also print all figures, each with its confidence interval and the method that produced it", of_showing & ~of_sweeps, flag(a.full), Option::in_output},
+      {"full", "", "Also print all figures, with their confidence intervals and how they were calculated",
+       of_showing & ~of_sweeps, flag(a.full), Option::in_output},
       {"full", "", "Also list the other scenarios, the sweeps and all catalogues", bit(Command::list), flag(a.full), Option::in_output},
       {"full", "", "Describe all commands and the exit codes", bit(Command::help), flag(a.full), Option::in_output},
       {"section", "NAME", "Also print the table with this name, such as 'load' or 'cost'. You can repeat this option", of_showing, texts(a.sections), Option::in_output},
