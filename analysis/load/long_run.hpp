@@ -74,7 +74,7 @@ class LongRun {
   Spread carried_;                                 // Commands a second, by replication.
   std::vector<const world::Slowdown*> slowdowns_;  // Those of the record being added that are going on.
   std::optional<workload::Deployment> slowed_;     // Scratch for slowed_capacity().
-  std::string key_;  // Scratch for capacity().
+  std::string key_;                                // Scratch for capacity().
 };
 
 }  // namespace nines::analysis

@@ -194,6 +194,27 @@ std::string throughput_limits_said(const ClusterFigures& figures, const std::opt
   return words;
 }
 
+// The short form for a cell of a table or a tile: "292 instances/s, 174 after a zone fails; 100 needed".
+std::string throughput_cell(const ClusterFigures& figures, double healthy, const std::optional<ThroughputLeft>& left) {
+  const Subject::Cluster& cluster = figures.cluster;
+  const double bytes = cluster.command_bytes;
+  const auto number_for = [&](double per_s) { return rate_number(bytes > 0 ? per_s * bytes / 1e6 : per_s); };
+  std::string words = load_said(healthy, bytes, cluster.commands);
+  if (left && left->stopped.empty()) {
+    const std::string number = number_for(left->per_s);
+    words += ", " + (number == number_for(healthy) ? "also" : number == "0" ? "none" : number) + " after a " + left->place + " fails";
+  }
+  if (cluster.demand_per_s > 0)
+    words += "; " + number_for(cluster.demand_per_s) + " needed" + (cluster.is_load_assumed ? " (assumed)" : "") +
+             (cluster.peak_per_s > 0 ? ", " + number_for(cluster.peak_per_s) + " at peaks" : "");
+  if (left && !left->stopped.empty()) words += "; after a " + left->place + " fails, " + left->stopped;
+  if (const Metric* carried = figures.find(named::throughput_healthy); is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
+    const double measured = measured_for(*carried, *figures.metrics).value_or(0);
+    words += measured > 0 ? "; untested above " + carried_said(measured, bytes) : "; untested";
+  }
+  return words;
+}
+
 }  // namespace
 
 AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
@@ -202,13 +223,8 @@ AnswerLine throughput_line(const ClusterFigures& figures, Limits limits) {
   if (!healthy) return line;
   std::optional<ThroughputLeft> left = throughput_left(figures);
   if (left && limits == Limits::unsaid && has_own_row(*left, figures)) left.reset();
-  line.words = throughput_said(figures, *healthy, left);
-  if (limits == Limits::said) {
-    line.words += throughput_limits_said(figures, left);
-  } else if (const Metric* carried = figures.find(named::throughput_healthy); is_beyond_measured(*carried, *figures.metrics).value_or(false)) {
-    const double measured = measured_for(*carried, *figures.metrics).value_or(0);
-    line.words += measured > 0 ? ". Loads above " + carried_said(measured, figures.cluster.command_bytes) + " are untested" : ". This throughput is untested";
-  }
+  line.words = limits == Limits::said ? throughput_said(figures, *healthy, left) + throughput_limits_said(figures, left)
+                                      : throughput_cell(figures, *healthy, left);
   const double least = left ? left->per_s : *healthy;
   if (*healthy < figures.cluster.peak_per_s) line.mark = AnswerLine::Mark::bad;
   if (least < figures.cluster.demand_per_s && (least <= 0 || !figures.cluster.is_load_assumed)) line.mark = AnswerLine::Mark::bad;
@@ -232,7 +248,8 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "the maximum throughput is a prediction. The largest known load test reached " + load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
+  line.words = measured > 0 ? "the maximum throughput is a prediction. The largest known load test reached " +
+                                  load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
                             : "no known load test confirms this throughput";
   return line;
 }

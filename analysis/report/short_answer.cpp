@@ -159,7 +159,7 @@ class Writer {
     if (verdict_.service_level) requirements.push_back(*verdict_.service_level);
     for (Score& score : card) {
       const std::string& metric = score.row->metric;
-      if (score.row->is_verdict()) score.words = verdict_words(verdict_, requirements, [](const Expectation& line) { return plain(requirement_said(line)); });
+      if (score.row->is_verdict()) score.words = verdict_words(verdict_, requirements, [](const Expectation& line) { return plain(line.text); });
       if (metric == named::uptime_all && !score.is_known && !subject_.nothing_fails && report_.provenance.replications == 0 &&
           figures.find(named::quorum_fraction) == nullptr)
         score.words = "not known yet: no replication has finished";

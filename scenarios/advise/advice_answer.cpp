@@ -104,11 +104,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
     const std::string& metric = score.row->metric;
     if (!score.is_known) continue;
     if (metric == named::cost_month && std::isfinite(advice.choice.value().figures.cost)) score.words = cost_words(advice);
-    if (metric == named::throughput_healthy) {
-      analysis::ClusterFigures usual = figures;
-      usual.cluster.peak_per_s = 0;  // It follows with its margin.
-      score.words = analysis::brief_throughput_words(usual) + ". The design must sustain " + needed_said(needs);
-    }
+    if (metric == named::throughput_healthy) score.words = throughput_of_choice_said(advice, figures);
     if (metric == named::latency_p99 && needs.business.latency)
       score.words += "; " + analysis::time_said(seconds(*needs.business.latency)) + " allowed";
   }

@@ -109,7 +109,8 @@ analysis::AnswerLine missing_backups_line(const analysis::ClusterFigures& figure
   const analysis::Disasters& disasters = figures.cluster.disasters;
   if (!disasters.deletion || std::isfinite(disasters.deletion->loses_s)) return {};
   if (disasters.retention) return analysis::retention_line(figures);
-  return {"Backups", "the cluster has no backups, so an operator error can destroy all data. For daily backups, set 'operations.backup: {every: 24h}'"};
+  return {"Backups",
+          "the cluster has no backups, so an operator error can destroy all data. For daily backups, set 'operations.backup: {every: 24h}'"};
 }
 
 std::string loss_clause(double lost_s) {

@@ -103,8 +103,9 @@ void add_retries(const Played& played, analysis::ShortAnswer& answer) {
   const std::string successes = all.completed_by_retry == all.client_retries
                                     ? "all retried requests succeed in the end"
                                     : analysis::number_of(all.completed_by_retry, "retry succeeds", "retries succeed");
-  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes + ". Retries raise the load to " +
-                                         analysis::fixed(times.overall, 2) + " times its normal level on average, and to " + analysis::fixed(times.peak, 1) + " times at the peak"});
+  answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes +
+                                         ". Retries raise the load to " + analysis::fixed(times.overall, 2) +
+                                         " times its normal level on average, and to " + analysis::fixed(times.peak, 1) + " times at the peak"});
 }
 
 void add_exports(const Played& played, analysis::ShortAnswer& answer) {

@@ -87,9 +87,9 @@ std::optional<std::string> in_sync_words(const Played& played) {
     last = std::max(last, history[i].at);
   }
   if (left == 0) return std::nullopt;
-  return fmt::format(
-      "{} the ISR from {} on. {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
-      back == left ? "All have rejoined by " + clock_text(last) : fmt::format("At the end, {} still missing", analysis::number_of(left - back, "is", "are")));
+  return fmt::format("{} the ISR from {} on. {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
+                     back == left ? "All have rejoined by " + clock_text(last)
+                                  : fmt::format("At the end, {} still missing", analysis::number_of(left - back, "is", "are")));
 }
 
 // Absent unless the cluster has removed a broker that cannot join by itself. The script's own removals do not count.

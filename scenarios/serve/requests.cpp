@@ -191,7 +191,8 @@ class Exchange {
       if (!has_own_sites(scenario) || std::ranges::count(scenario.topology.unmeasured_trips, warning.what) == 0)
         notes.push_back(warning.parts().fact);
     // The terminal's last line takes room from the others. With it, the page has the same lines.
-    analysis::ShortAnswer brief = analysis::brief_answer(report, {std::string("To see the causes, run: nines explain ") + design_file, "Add --full to see all figures."});
+    analysis::ShortAnswer brief =
+        analysis::brief_answer(report, {std::string("To see the causes, run: nines explain ") + design_file, "Add --full to see all figures."});
     // The verdict names a single missed requirement already.
     const analysis::DesignVerdict verdict = analysis::verdict_of(report);
     if (verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)

@@ -21,8 +21,7 @@ class TimerSet {
   };
 
   // No timer is set at first.
-  explicit TimerSet(std::size_t timers)
-      : tree_(2 * std::bit_ceil(std::max<std::size_t>(1, timers)), make_key(never, 0, 0)) {}
+  explicit TimerSet(std::size_t timers) : tree_(2 * std::bit_ceil(std::max<std::size_t>(1, timers)), make_key(never, 0, 0)) {}
 
   // The next timer. It is due `never` if none is set.
   Timer first() const { return {time_of(tree_[1]), slot_of(tree_[1])}; }

@@ -47,7 +47,7 @@ function changed(name, copy, change) {
 
 // The page has the terminal's columns. The cheapest design has one zone, so the headline names another one too.
 async function check_scorecard(page, printed) {
-  await shows(page, 'header p', /^A zone outage stops this design for [\d.]+ h\. The cheapest design that survives a zone outage is .*, which costs \d+ USD more per month\.$/);
+  await shows(page, 'header p', /^A zone outage takes this cluster down for [\d.]+ h\. The cheapest design that survives a zone outage is .*, which costs \d+ USD more per month\.$/);
   const cells = await page.$$eval('#designs :is(.scores, .design-losses) table', tables =>
     tables.flatMap(table => [...table.querySelectorAll('th button')].map((title, i) => [title.textContent, table.querySelector('tr.chosen').cells[i].textContent])),
   );

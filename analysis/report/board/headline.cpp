@@ -154,7 +154,8 @@ class Headline {
     if (survives(loss))
       sentences.push_back(fmt::format("Chance decides whether {} survives a {} outage.", it, zone));
     else if (mark_of(loss) == FailureMark::down)
-      sentences.push_back(fmt::format("A {} outage takes {} down for {}.", zone, it, time_said(loss.seconds)));
+      sentences.push_back(
+          fmt::format("A {} outage takes {} down for {}.", zone, it, time_said(loss.seconds)));
     else if (stays_overloaded(loss))
       sentences.push_back(fmt::format("During a {} outage, {} cannot sustain its load.", zone, it));
     else

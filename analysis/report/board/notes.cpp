@@ -188,7 +188,8 @@ std::string commands_note(const Shown& shown) {
 std::string storage_note(const Shown& shown) {
   if (std::ranges::none_of(shown, [](const Design* design) { return design->brokers_per_s.has_value(); }))
     return {};
-  return "The secondary storage limits the throughput. nines assumes a size for that storage and does not include its cost. "
+  return "The secondary storage limits the throughput. nines assumes a size for that storage and does not "
+         "include its cost. "
          "The number in brackets is the throughput that the brokers could sustain without this limit.";
 }
 

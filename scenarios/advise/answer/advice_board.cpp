@@ -102,7 +102,8 @@ std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
   std::string words = "This ";
-  words += has_totals(advice)   ? "design meets every requirement. If you include the cost of downtime, no other suitable design is more than 1 % cheaper"
+  words += has_totals(advice)
+               ? "design meets every requirement. If you include the cost of downtime, no other suitable design is more than 1 % cheaper"
            : advice.is_simplest ? "design meets every requirement. We found a design that costs up to 3 % less, but it is harder to operate"
                                 : "is the cheapest design we found that meets every requirement";
   std::vector<std::string> limits;

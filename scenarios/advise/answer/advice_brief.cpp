@@ -84,8 +84,10 @@ analysis::ShortAnswer brief_of(const Advice& advice, const analysis::ShortAnswer
   answer.lines.clear();
   const auto add = [&](AnswerLine line) { analysis::add_line(std::move(line), answer.lines); };
   analysis::NamedScorecard own = scorecard_of_choice(advice);
-  for (analysis::Score& score : own.card)
+  for (analysis::Score& score : own.card) {
     if (score.row->metric == analysis::named::cost_month && std::isfinite(advice.choice->figures.cost)) score.words = brief_cost_words(advice);
+    if (score.row->metric == analysis::named::throughput_healthy && score.is_known) score.words = throughput_of_choice_said(advice, figures);
+  }
   constexpr std::size_t lines_up_to_availability = 3;  // The board has the figures of the others.
   std::size_t count = 0;
   for (AnswerLine& line : analysis::score_lines({&own, 1}, analysis::ScoreDetail::brief))

@@ -50,7 +50,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
   for (analysis::Score& score : card) {
     if (score.row->is_verdict() && !caveat.empty()) score.words += ", but " + caveat;
     if (score.row->metric == analysis::named::throughput_healthy && score.is_known)
-      score.words += (advice.needs.growth ? ". In a year, the design must sustain " : ". The design must sustain ") + needed_said(advice.needs);
+      score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (in a year)" : "");
   }
   return {{}, std::move(card)};
 }
@@ -82,6 +82,11 @@ bool lacks_one_machine(const Advice& advice) {
 std::string needed_said(const Needs& needs) {
   const std::string with_margin = load_amount(needs.least_capacity(), needs), peak = load_amount(needs.peak(), needs);
   return "peaks of " + peak + (with_margin == peak ? "" : " (" + with_margin + " including the safety margin)");
+}
+
+std::string throughput_of_choice_said(const Advice& advice, analysis::ClusterFigures figures) {
+  figures.cluster.peak_per_s = 0;  // It follows with its margin.
+  return analysis::brief_throughput_words(figures) + ". The design must sustain " + needed_said(advice.needs);
 }
 
 std::string worst_failure_said(const analysis::Scorecard& card) {

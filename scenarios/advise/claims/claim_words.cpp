@@ -55,7 +55,8 @@ std::string shortage_said(const Claim& limit, const Needs& needs) {
       {"catch_up", "a restarted {broker} cannot catch up"}};
   if (const auto found = of_part.find(limit.subject); found != of_part.end())
     return product_of(needs).words.say(found->second);
-  if (limit.metric == analysis::named::recommended_size) return "the product's sizing guide recommends larger machines";
+  if (limit.metric == analysis::named::recommended_size)
+    return "the official hardware guidelines call for larger machines";
   if (limit.metric == analysis::named::rebuild)
     return product_of(needs).words.say("a {broker} takes too long to rebuild");
   if (limit.metric == analysis::named::cost_month) return "the bill exceeds the budget";
@@ -70,7 +71,7 @@ std::string claim_said(const Claim& claim, const Needs& needs) {
     case load_limit:
     case reserve:
       return fmt::format(
-          "the normal load exceeds {}{}. Beyond that, {}", grown_load_said(needs, claim.times),
+          "the normal load exceeds {}{}. Above that load, {}", grown_load_said(needs, claim.times),
           needs.peak_per_s ? " and its peaks " + load_amount(rounded_down(claim.times * needs.peak()), needs)
                            : "",
           shortage_said(claim, needs));

@@ -361,7 +361,7 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
                         (rules.enforces ? ", and its design is not ruled out." : ". Use --enforce to check its design.");
   if (arguments.out.empty()) book.brief.next.emplace_back("Add -o compared.html to get charts.");
   if (!arguments.gate && arguments.operands.size() > 1 && std::ranges::none_of(all, &Contender::is_stored) && others.answered_again.empty())
-    book.brief.next.push_back("For an animated replay, run: " + command_line("incident", arguments.operands[0], arguments.operands[1], arguments.settings) +
+    book.brief.next.push_back("For a replay, run: " + command_line("incident", arguments.operands[0], arguments.operands[1], arguments.settings) +
                               " -o film.html");
   name_versions(others, all, book);
   add_sentences(notes, book);

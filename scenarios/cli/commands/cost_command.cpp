@@ -82,8 +82,9 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     answer.lines.push_back({.figure = "Prices", .words = std::move(said)});
   }
   if (priced.compression_saves_micros > 0)
-    answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency + " a month. To price it, run: " +
-                          command_line("cost", operand) + " --set " + scenario.clusters.front().path + ".compression=gzip");
+    answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency +
+                          " a month. To price it, run: " + command_line("cost", operand) + " --set " + scenario.clusters.front().path +
+                          ".compression=gzip");
   if (scenario.costs.purchase == cost::Purchase::on_demand)
     answer.next.push_back("To price one-year reserved instances, run: " + command_line("cost", operand) + " --set costs.purchase=reserved-1y");
   answer.next.emplace_back("Add --full to see every item and its source.");

@@ -30,8 +30,7 @@ constexpr CommandText command_rows[] = {
     {Command::explain, "explain", "explain FILE|NAME [options]", "show what causes the downtime and how to reduce it",
      "The command also lists the single points of failure and can draw a diagram of the cluster.", "nines explain camunda-three-zones", explain},
     {Command::cost, "cost", "cost FILE|NAME [options]", "print the itemised monthly bill of a scenario",
-     "The bill shows where each price comes from.",
-     "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
+     "The bill shows where each price comes from.", "nines cost camunda-three-zones --set costs.purchase=reserved-1y", cost},
     {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]", "compare designs, or check a change in CI",
      "The command compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, the command fails if the second "
      "scenario is worse than the first.",

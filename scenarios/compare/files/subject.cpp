@@ -146,8 +146,8 @@ bool changes_only_login_profiles(const RawDifference& one) {
   const auto other_profiles = [](const RawValue& list) {
     std::vector<std::string> profiles;
     std::istringstream stream(list.text);
-    for (std::string profile; std::getline(stream >> std::ws, profile, ',');)
-      if (profile != "auth" && !profile.ends_with("-auth")) profiles.push_back(profile);
+    for (std::string entry; std::getline(stream >> std::ws, entry, ',');)
+      if (entry != "auth" && !entry.ends_with("-auth")) profiles.push_back(entry);
     return profiles;
   };
   return other_profiles(one.was.front()) == other_profiles(one.is.front());

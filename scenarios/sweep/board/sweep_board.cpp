@@ -103,8 +103,7 @@ class SweepBoard {
       if (!effect.words.empty()) board.effects.push_back(effect.words);
     const auto is_compared = [](const AxisEffect& one) { return one.partner != nullptr; };
     if (!board.effects.empty() && std::ranges::count_if(effects, is_compared) > 1)
-      board.effects.back() +=
-          " All these comparisons start from the design '" + read_.at(anchor).label + "'.";
+      board.effects.back() += " The baseline for these comparisons is '" + read_.at(anchor).label + "'.";
     if (const auto main = std::ranges::max_element(effects, {}, &AxisEffect::weight); main != effects.end())
       board.main_axis = static_cast<std::size_t>(main - effects.begin());
     add_notes(board);

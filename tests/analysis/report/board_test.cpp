@@ -154,11 +154,11 @@ TEST(Board, NamesTwoDesignsIfTheCheapestIsFragile) {
   const Board board = board_of({{"one", 509.4, 94.4, false}, {"far", 1537, 47}, {"three", 793.6, 62.6}}, {.chosen = 0});
   EXPECT_THAT(names_in(board), ElementsAre("one", "three", "far"));
   EXPECT_EQ(board::lead_of(board),
-            "Cheapest: one, for 509 USD a month. A zone outage stops this design for 4.4 h. The cheapest design that survives a zone outage is "
+            "Cheapest: one, for 509 USD a month. A zone outage takes this cluster down for 4.4 h. The cheapest design that survives a zone outage is "
             "'three', which costs 285 USD more per month.");
   // The differences are those of the printed figures: 794 - 509 and 94 - 63.
   EXPECT_EQ(board::step_said(board.rows[1]),
-            "The design 'three' costs 285 USD more per month than 'one'. It survives a zone failure and saves 31 min of downtime a year.");
+            "Compared with 'one', 'three' costs 285 USD more per month. It survives a zone failure and saves 31 min of downtime a year.");
   EXPECT_EQ(board.rows[2].step.value().from, "three");
 }
 
@@ -187,7 +187,9 @@ TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
 TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   const Board alike = board_of({{"a"}, {"b", 200}});
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
-  EXPECT_THAT(alike.notes.front(), HasSubstr("bugs cause 20 min of each design's yearly downtime. They also cause 0.8 quorum losses per year"));
+  EXPECT_THAT(
+      alike.notes.front(),
+      HasSubstr("bugs cause 20 min of each design's yearly downtime. The table does not count the quorum losses that they cause (0.8 per year)"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

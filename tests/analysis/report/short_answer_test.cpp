@@ -64,7 +64,8 @@ TEST(ShortAnswer, PutsTheLabelFirstAndFitsInto80Columns) {
             "  Latency (p99)   80 ms\n"
             "  Quorum loss     0.88 per year, lasting 46 min on average\n"
             "  Tolerates       1 failed broker\n"
-            "  Throughput      292 instances/s, 174 after a zone fails; 100 needed\n"
+            "  Throughput      292 instances/s at most (the load is 100/s). After a zone\n"
+            "                  fails, the cluster still sustains 174 instances/s\n"
             "  Without a zone  174 instances/s\n"
             "  Data loss       none in the model: no failure empties a disk\n"
             "  SLA             availability reaches 99.95 % in 97 % of months\n"
@@ -82,9 +83,8 @@ TEST(ShortAnswer, TheThroughputNamesWhatItAssumes) {
   report.subject.clusters[0].has_fragile_storage = report.subject.clusters[0].is_task_assumed = true;
   EXPECT_THAT(
       sentences(short_answer(report)),
-      testing::Contains(
-          "Throughput: 292 instances/s, 174 after a zone fails (if the secondary storage fails too, this lasts only until the disks are full); "
-          "100 needed, assuming one task per instance"));
+      testing::Contains("Throughput: 292 instances/s at most (the load is 100/s). After a zone fails, the cluster still sustains 174 instances/s. "
+                        "If the secondary storage fails too, this lasts only until the disks are full. These figures assume one task per instance"));
 }
 
 TEST(ShortAnswer, ProgramsGetEachLineAsLabelAndWords) {

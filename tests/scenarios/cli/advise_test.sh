@@ -4,7 +4,7 @@
 
 # Brokers alone, over at least 20,000 designs.
 expect 0 "Frankfurt" "$NINES" advise --load 200/s --uptime 99.95% --budget 3000 --cloud aws --region eu-central-1 -o designs.h5 --full
-for text in "Run 3 brokers in 3 zones of eu-central-1" "but needs 6 machines instead of 3" "99.95 % availability" "One zone?" "the advice changes if " "Next: nines explain advice.yaml"; do says out "$text"; done
+for text in "Run 3 brokers in 3 zones of eu-central-1" "but needs 6 machines instead of 3" "99.95 % availability" "One zone?" "the advice changes if " "Next, run: nines explain advice.yaml"; do says out "$text"; done
 [ "$(sed -n 's/.*from \([0-9,]*\) designs.*/\1/p' out | tr -d ,)" -ge 20000 ] || fail "fewer than 20,000 designs"
 expect 0 "its own expectations" "$NINES" run advice.yaml --replications 200
 says advice.yaml "demand_met >= 99.95%"
@@ -62,7 +62,7 @@ expect 0 "etcd on two threads" "$NINES" advise --region us-east-1 --profile etcd
 cmp -s out one-thread || fail "the answer depends on the number of threads"
 expect 0 "its scenario" "$NINES" run etcd.yaml --method exact
 expect 0 "a free name" "$NINES" advise --region us-east-1 --profile etcd-3.5
-says out "Written to advice-2.yaml"
+says out "Wrote advice-2.yaml"
 
 # Requirements in a file. Options replace them, and mistakes have a place.
 cat >needs.yaml <<'END'

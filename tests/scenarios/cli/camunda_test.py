@@ -61,7 +61,7 @@ class Camunda(unittest.TestCase):
 
     def test_updates_stop_the_web_applications(self):
         update = "incident it.yaml --incident update --set cluster.profile=camunda-8.6"
-        self.assertRegex(self.nines(update), r"Operate and reports in Optimize for 40 s")
+        self.assertRegex(self.nines(update), r"Operate and reports in Optimize are unavailable for 40 s")
         self.assertNotIn("Operate", self.nines(update + " --set cluster.components.operate.replicas=2"))
         monthly, daily = (json.loads(self.nines(f"run it.yaml --method exact --format json --set operations.upgrades.every={every}"))
                           ["metrics"]["capability.read-reports.uptime"]["value"] for every in ("30days", "24h"))

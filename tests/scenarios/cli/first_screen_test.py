@@ -87,7 +87,7 @@ class FirstScreen(unittest.TestCase):
             with self.subTest(name):
                 text = self.explained(name)
                 down = minutes(re.search(r"(\S+ \S+) of downtime a year", text)[1])
-                parts = re.search(r"save at most (\S+ \S+) of downtime.*? brokers at once \((.*?)\)(?:, or elections.*?\((.*?)\))?", text)
+                parts = re.search(r"save at most (\S+ \S+) of downtime.*? brokers at once \((.*?)\)(?: and from elections.*?\((.*?)\))?", text)
                 removable, common, elections = (minutes(part or "0 s") for part in parts.groups())
                 self.assertAlmostEqual((removable + common + elections) / down, 1, delta=0.05)
                 best = json.loads(self.nines("run camunda-three-regions-2-2-1 --method exact --format json"))["metrics"]["downtime.minutes_per_year"]

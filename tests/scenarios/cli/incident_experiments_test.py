@@ -135,7 +135,7 @@ def test_a_lost_gateway_is_a_dip():
 
 def test_a_lost_identity_provider_stops_logins_at_once_and_few_commands():
     played = Played(scenario(script(20, (5, "external-outage", "identityProvider", 10)), {"components": {"identityProvider": {"runs": "external"}}}))
-    assert played.lost() == {"log-in": 10} and "Unavailable: login for 10 s" in played.answer, played.answer
+    assert played.lost() == {"log-in": 10} and "Features: login is unavailable for 10 s" in played.answer, played.answer
     assert played.total["completed"] + played.total["in_flight"] > 0.97 * played.total["offered"]
 
 

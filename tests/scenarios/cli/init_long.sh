@@ -3,7 +3,7 @@
 . "$(dirname "$0")/common.sh"
 
 expect 0 "a large load" "$NINES" init large-load.yaml --region us-east-1 --load 2000/s
-says err "Next: nines run large-load.yaml"
+says err "Next, run: nines run large-load.yaml"
 expect 0 "validate it" "$NINES" validate large-load.yaml
 silent err
 expect 0 "its expectations, whose backups only a simulation can restore" "$NINES" run large-load.yaml --replications 100

@@ -7,7 +7,7 @@ sizes() {
   file=$1
   shift
   expect 0 "init $*" "$NINES" init "$file" "$@"
-  says err "Next: nines run $file"
+  says err "Next, run: nines run $file"
   expect 0 "validate $file, sized for $*" "$NINES" validate "$file"
   silent err
 }

@@ -132,7 +132,7 @@ class Choices(Commands):
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
-        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage stops this design .* survives a zone outage is '3 replicas, 3 zones'")
+        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage takes this cluster down .* survives a zone outage is '3 replicas, 3 zones'")
         self.assertRegex(plain(said),
                          r"Best design .*However, it is less safe than 'replicas 3, zones 3'\. If a zone is destroyed.*If a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
@@ -157,7 +157,7 @@ class Choices(Commands):
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
         self.assertRegex(" ".join(said.split()),
-                         r"The design '5 replicas' costs \S+ \w+ more per month than '3 zones'\. It loses quorum less often \(every \d+ years instead of")
+                         r"Compared with '3 zones', '5 replicas' costs \S+ \w+ more per month\. It loses quorum less often \(every \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]

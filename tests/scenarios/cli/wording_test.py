@@ -26,9 +26,9 @@ RUN_LABELS = ["Verdict", "Cost", "Availability", "Requests", "Latency (p99)", "Q
 # A command line, in which '_' stands for a blank within an argument; the labels that it prints, in their order; and texts that it prints.
 CASES: list[tuple[str, list[str], list[str]]] = [
     (f"run camunda-three-zones {EXACT} --full", RUN_LABELS, ["3 replicas", "instances/s", "all, no backup", "✓ met: uptime.all >= 99.95%"]),
-    (f"run camunda-eks {PRODUCTION} --replications 10 --full", [*RUN_LABELS[:9], "Features"], ["(restore) up to 24 h", "lowest availability"]),
+    (f"run camunda-eks {PRODUCTION} --replications 10 --full", [*RUN_LABELS[:9], "Features"], ["(restore) up to 24 h", "least available feature"]),
     (f"run camunda-two-regions-failover {EXACT} --full", ["Availability", "Quorum loss", "Failure"], ["after a region fails"]),
-    ("run etcd-three-zones --method rare --full", ["Availability", "Quorum loss", "Throughput"], ["puts/s, also after a zone fails"]),
+    ("run etcd-three-zones --method rare --full", ["Availability", "Quorum loss", "Throughput"], ["After a zone fails, the cluster still sustains"]),
     (f"run camunda-three-regions {EXACT} --format markdown", [], ["| Data loss | once in "]),
     (f"run camunda-three-zones {EXACT} --load 900/s", ["Requests", "Throughput"], ["The p99 latency is unbounded, because the cluster is overloaded"]),
     ("explain camunda-three-regions --full", ["Availability", "Requests fail", "Downtime", "Weak point"],

@@ -188,7 +188,7 @@ TEST_F(DefaultChecks, EachRowOfTheTableIsOneLineOf80Columns) {
   put_verdict(gate(base, head, {}), base, head, book);
   analysis::AnswerTable table = book.answer.table;
   EXPECT_THAT(table.notes, Contains("The row 'Capabilities (2 of 2)' covers starting process instances and completing jobs. "
-                                    "Its numbers are those for starting process instances."));
+                                    "It shows only the values for starting process instances."));
   table.notes.clear();
   EXPECT_EQ(text(table, 80), text(table, 200));
 }
@@ -243,7 +243,7 @@ TEST_F(DefaultChecks, JudgeTheExpectationsOfHead) {
   const Gated gated = gate(base, strict, {});
   EXPECT_EQ(gate_called(gated, "cost.month <= 5 USD").verdict, Verdict::failed);
   EXPECT_EQ(gate_called(gated, "cost.month <= 5 USD").place.line, 27);
-  EXPECT_EQ(gated.unjudged.at(0).because, "the expectation 'cost.month <= 5000 USD' was changed or removed");
+  EXPECT_EQ(gated.unjudged.at(0).because, "the requirement 'cost.month <= 5000 USD' was changed or removed");
   // A line that was missed before fails if it is missed by more.
   EXPECT_THAT(failures(strict, side({{"<= 5000", "<= 5"}, {"m6i.xlarge", "m6i.4xlarge"}}), failing_on({"expect"})),
               ElementsAre("cost.month <= 5 USD"));

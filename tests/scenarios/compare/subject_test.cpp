@@ -699,7 +699,7 @@ TEST(GateSubject, AServerInComposeMayGainWhatTakesNothingFromIt) {
                      {profiled.c_str(), "broker,auth", "broker,identity-auth"}});
   expect_all(may_matter, {{jobs, "    volumes", "    extra_hosts: ['peer:10.0.0.1']\n    volumes"},
                           {jobs, "['data", "['./certs:/var/lib/rabbitmq/certs', 'data"},
-                          {secured.c_str(), "['./tls", "['./other.pem:/tls/peer.pem', './tls"},
+                          {secured.c_str(), "['./tls", "['./other.pem:/tls.pem', './tls"},
                           {profiled.c_str(), "broker,auth", "broker,restore"}});
 }
 

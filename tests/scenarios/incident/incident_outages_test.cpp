@@ -55,7 +55,8 @@ TEST(PartialOutage, NamesThePartitionsThatLoseTheirQuorumWithTheSecondFault) {
   const History h(ranges, "{length: 3min, script: [{at: 20s, fault: stop, on: broker-0}, {at: 1min, fault: stop, on: broker-1}]}");
   EXPECT_EQ(h.line("Outage"), "ranges 1 and 6 (of 6) stop for 2 min, starting at 1:00 and lasting to the end");
   EXPECT_EQ(h.line("Recovery"), "not back to normal by the end");
-  EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)), HasSubstr("At 0:20, broker cluster/0 crashes. The fault is permanent."));
+  EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)),
+              HasSubstr("At 0:20 into the run, broker cluster/0 crashes. The fault is permanent."));
 
   const analysis::Sheet outages = outage_sheet(h.played, ""), failures = failure_sheet(h.played, "");
   EXPECT_NEAR(outages.rows.at(0).at(2).value.value(), 120, 1e-6);

@@ -362,7 +362,7 @@ TEST(IncidentReport, IsTheSameBytesAndHoldsTheWholeTimelineForPrograms) {
   EXPECT_EQ(csv, csv_of(*again));
   EXPECT_EQ(json(book_of(*played, scenario, Readers::programs)), json(book_of(*again, scenario, Readers::programs)));
   const std::string people = text(book_of(*played, scenario, Readers::people));
-  EXPECT_NE(people.find("At 0:20, zone us-east-1/b is lost. The fault lasts 20 s."), std::string::npos) << people;
+  EXPECT_NE(people.find("At 0:20 into the run, zone us-east-1/b is lost. The fault lasts 20 s."), std::string::npos) << people;
   EXPECT_NE(people.find("one simulation run, seed 1"), std::string::npos);
   EXPECT_NE(people.find("leader of 1"), std::string::npos);
 }
