@@ -83,7 +83,7 @@ class Kafka(unittest.TestCase):
             mine = pathlib.Path(folder, "mine.yaml")
             for own in ["cluster: {profile: kafka-4, load: {throughput: 1MB/s}}", "load: 1MB/s\ncluster: {profile: kafka-4}"]:
                 mine.write_text(f"apiVersion: nines/v1\nkind: Scenario\nfrom: [bus.yaml]\n{own}\n")
-                self.assertIn("1 needed", " ".join(nines("run", str(mine), "--full", *FEW_YEARS).stdout.split()))
+                self.assertIn("(the load is 1 MB/s)", " ".join(nines("run", str(mine), "--full", *FEW_YEARS).stdout.split()))
 
     def test_settings_that_defeat_themselves_raise_an_alarm(self):
         self.assertEqual(subjects(answer("kafka-three-zones")), set())
