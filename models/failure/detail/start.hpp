@@ -77,7 +77,7 @@ struct StartSteps {
   double kept_s = 0;          // The log before its snapshot that a leader still sends.
   double replay_s = 0;        // For the log of a whole period.
   double snapshot_s = 0;      // To receive and restore the snapshots of all its replicas.
-  double log_share = 0;       // The time to catch up with the leader of one second.
+  double log_share = 0;       // The time to receive the log of one second.
   bool takes_quorum = false;  // Some partition stands still without these brokers.
   double sealed_s{};          // Until people have unsealed them, without the wait for working hours.
   double connect_s{};         // Until leaders that went on without them begin to send.

@@ -19,7 +19,7 @@ void put_member_steps(std::vector<world::MemberStep> steps, const Scenario& scen
 // Adds how people get each cluster back whose members have lost their disks. The world must have its restores.
 void put_member_procedures(const Scenario& scenario, const failure::Shift& shift, world::Options& world);
 
-// How long a broker with an empty disk needs to catch up with the leader that the product retains. `cluster` is the world's with this index.
+// How long a broker with an empty disk needs to receive the log that the product retains. `cluster` is the world's with this index.
 Duration refill_of(const Cluster& cluster, const world::Options& world, std::size_t index);
 
 }  // namespace nines::scenarios
