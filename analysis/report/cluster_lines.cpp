@@ -248,9 +248,9 @@ AnswerLine extrapolation_line(const ClusterFigures& figures) {
   const Metric* healthy = figures.find(named::throughput_healthy);
   if (healthy == nullptr || !is_beyond_measured(*healthy, *figures.metrics).value_or(false)) return line;
   const double measured = measured_for(*healthy, *figures.metrics).value_or(0);
-  line.words = measured > 0 ? "the maximum throughput is a prediction. The largest known load test reached " +
-                                  load_said(measured, figures.cluster.command_bytes, figures.cluster.commands)
-                            : "no known load test confirms this throughput";
+  const auto load = [&](double per_s) { return load_said(per_s, figures.cluster.command_bytes, figures.cluster.commands); };
+  line.words = "the model predicts " + load(healthy->value.value_or(0)) + ", but " +
+               (measured > 0 ? "the largest known load test reached only " + load(measured) : "no known load test confirms this throughput");
   return line;
 }
 

@@ -268,11 +268,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
       analysis::add_line(no_remedy_line(losses, *split, improvements[c]), lines);
     if (auto assumed = analysis::assumed_said(figures.find(analysis::named::downtime_assumed))) lines.push_back(std::move(*assumed));
     analysis::add_line(analysis::evidence_line(figures), lines);
-    if (auto untested = analysis::extrapolation_line(figures); !untested.words.empty() && figures.cluster.demand_per_s > 0) {
-      const double healthy = figures.value(analysis::named::throughput_healthy).value_or(0);
-      lines.push_back({untested.figure, "the model predicts " + analysis::load_said(healthy, figures.cluster.command_bytes, figures.cluster.commands) +
-                                            ", but " + untested.words});
-    }
+    if (figures.cluster.demand_per_s > 0) analysis::add_line(analysis::extrapolation_line(figures), lines);
     for (analysis::AnswerLine& line : lines) {
       if (clusters > 1 && line.topic != analysis::AnswerLine::Topic::setting) line.words = analysis::plain(figures.cluster.name) + ": " + line.words;
       answer.lines.push_back(std::move(line));

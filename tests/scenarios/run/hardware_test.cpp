@@ -195,10 +195,11 @@ TEST(DiskSpeed, TheNewerDisksOfAzureAndGoogleHaveAPrice) {
 TEST(MeasuredThroughput, MarksACapacityThatNoTestReached) {
   const auto words = [](const analysis::Metrics& metrics) { return analysis::extrapolation_line({&metrics, ""}).words; };
   EXPECT_EQ(words(load_metrics({pool("type", "m6i.large")})), "");
-  EXPECT_EQ(words(load_metrics({pool("type", "m7i.2xlarge")})), "the maximum throughput is a prediction. The largest known load test reached 274/s");
-  EXPECT_EQ(words(load_metrics({pool("nodes", "12"), {"cluster.brokers", "12"}, {"cluster.partitions", "12"}})),
-            "the maximum throughput is a prediction. The largest known load test reached 480/s");
-  EXPECT_EQ(words(load_metrics({}, "kraft-three-zones")), "no known load test confirms this throughput");
+  const auto predicts_but = [](const std::string& rest) { return testing::MatchesRegex("the model predicts [0-9,]+/s, but " + rest); };
+  EXPECT_THAT(words(load_metrics({pool("type", "m7i.2xlarge")})), predicts_but("the largest known load test reached only 274/s"));
+  EXPECT_THAT(words(load_metrics({pool("nodes", "12"), {"cluster.brokers", "12"}, {"cluster.partitions", "12"}})),
+              predicts_but("the largest known load test reached only 480/s"));
+  EXPECT_THAT(words(load_metrics({}, "kraft-three-zones")), predicts_but("no known load test confirms this throughput"));
 }
 
 }  // namespace nines::scenarios::hardware_test
