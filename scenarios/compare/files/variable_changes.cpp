@@ -8,6 +8,7 @@
 #include <string>
 
 #include "scenarios/import/compose_variables.hpp"
+#include "scenarios/import/kubernetes/programs.hpp"
 
 namespace nines::scenarios {
 namespace {

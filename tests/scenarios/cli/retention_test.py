@@ -47,7 +47,8 @@ class Retention(unittest.TestCase):
                          r".*data deleted .* all, backups too new")
 
     def test_explain_proposes_backups_that_undo_a_mistake(self):
-        self.assertRegex(self.nines("explain etcd-three-zones --set regions=3"), r"Backups +the cluster has no backups, so an operator error can destroy all data")
+        self.assertRegex(self.nines("explain etcd-three-zones --set regions=3"),
+                         r"Backups +the cluster has no backups, so an operator error can destroy all data")
         said = self.nines("explain etcd-three-zones --set operations.backup.every=24h --set costs.backups.kept=2 --set", "expect=[rpo <= 61min]")
         self.assertRegex(said, r"(?s)every: (1h|60min).*kept: 48")
 

@@ -132,7 +132,8 @@ class Choices(Commands):
 
     def test_the_best_design_says_what_it_gives_up_and_one_that_fails_is_not_offered(self):
         said = self.nines("sweep camunda-three-zones --vary replicas=1,3 --vary zones=1,3 --full")
-        self.assertRegex(plain(said), "Cheapest: 3 replicas, 1 zone, .* A zone outage takes this cluster down .* survives a zone outage is '3 replicas, 3 zones'")
+        self.assertRegex(plain(said),
+                         "Cheapest: 3 replicas, 1 zone, .* A zone outage takes this cluster down .* survives a zone outage is '3 replicas, 3 zones'")
         self.assertRegex(plain(said),
                          r"Best design .*However, it is less safe than 'replicas 3, zones 3'\. If a zone is destroyed.*If a zone fails, all requests")
         self.assertRegex(said, r"(?m)^ +1 +1 +✗ not met")
