@@ -1,6 +1,7 @@
 // Machines and disks as they are sold: what the catalogue says about them, and how that reaches the capacity.
 #include "scenarios/catalog/reader/hardware.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
