@@ -84,19 +84,19 @@ AnswerLine assumptions_line(const ClusterFigures& figures, const Subject& subjec
   if (const Metric* assumed = figures.find(named::downtime_assumed); !says_all && assumed_said(assumed))
     sentences.push_back("about " + fixed(100 * assumed->value.value_or(0), 0) +
                         " % of the downtime comes from faults whose rate or duration is assumed, not measured");
-  if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back(plain(subject.on_call) + " on-call staff");
+  if (!subject.on_call.empty() && !subject.nothing_fails) all.push_back("operators are on call " + plain(subject.on_call));
   if (subject.clients != Subject::Clients::anywhere)
-    all.push_back(std::string("clients ") + (subject.clients == Subject::Clients::inside ? "inside" : "outside") +
-                  (cluster.regions.size() > 1 ? " the regions" : " the region"));
-  if (has_assumed_split(cluster)) all.emplace_back("an even split of the load");
+    all.push_back(std::string("clients run ") + (subject.clients == Subject::Clients::inside ? "in" : "outside") +
+                  (cluster.regions.size() > 1 ? " the cluster's regions" : " the cluster's region"));
+  if (has_assumed_split(cluster)) all.emplace_back("the load is split evenly");
   if (const auto& retention = cluster.disasters.retention; retention && !retention->kept_s)
-    all.push_back("a backup retention of over " + time_said(retention->needed_s));
-  if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("{broker}s pinned to zones"));
-  if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the scheduler's median layout");
-  if (subject.keeps_programs_apart) all.emplace_back("the pods of each service on different nodes");
+    all.push_back("backups are kept for over " + time_said(retention->needed_s));
+  if (cluster.layout == Subject::Cluster::Layout::pinned) all.push_back(cluster.words.say("{broker}s are pinned to zones"));
+  if (cluster.layout == Subject::Cluster::Layout::median) all.emplace_back("the scheduler picks a typical (median) layout");
+  if (subject.keeps_programs_apart) all.emplace_back("the pods of each service run on different nodes");
   const Metric* healthy = figures.find(named::throughput_healthy);
-  if (healthy != nullptr && cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("one task per process instance");
-  if (!all.empty()) sentences.push_back("the results assume " + listed(all));
+  if (healthy != nullptr && cluster.is_task_assumed && cluster.demand_per_s > 0) all.emplace_back("each process instance has one task");
+  if (!all.empty()) sentences.push_back("the results assume that " + listed(all));
 
   std::vector<std::string> estimated;
   const auto is_guessed = [](Grounds grounds) { return grounds == Grounds::assumed || grounds == Grounds::unknown; };

@@ -18,12 +18,12 @@ namespace {
 constexpr double seconds_in_a_year = 365.25 * 86400;
 
 // "45 to 202", in the unit of `seen_s`, which the reader has just seen. Limits that are far from it get units of their own.
-std::string time_range(double low_s, double high_s, double seen_s, const char* between = " to ") {
+std::string time_range(double low_s, double high_s, double seen_s) {
   const double factor = time_of(seen_s).value / seen_s;
   const auto is_plain = [&](double seconds) { return seconds * factor >= 0.1 && seconds * factor < 10'000; };
   const std::string unit = std::string(" ") + time_of(seen_s).unit;
-  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + unit + between + said(high_s * factor) + unit;
-  return time_said(low_s) + between + time_said(high_s);
+  if (seen_s > 0 && is_plain(low_s) && is_plain(high_s)) return said(low_s * factor) + unit + " to " + said(high_s * factor) + unit;
+  return time_said(low_s) + " to " + time_said(high_s);
 }
 
 // A short answer leaves out narrow intervals: the failure rates are far less certain.
@@ -83,14 +83,14 @@ std::string availability_said(const Metric& up) {
 std::string ranges_said(const Metric& down) {
   const double value_s = 60 * *down.value;
   std::string words;
-  const auto add = [&](const std::string& part) { words += (words.empty() ? "" : "; ") + part; };
   if (down.band_low && down.band_high)
-    add(time_range(60 * *down.band_low, 60 * *down.band_high, value_s, " at low failure rates, ") + " at high ones");
-  if (down.bound() == Bound::two_sided && (!down.band_low || has_wide_interval(down)))
-    add("95 % confidence interval " + time_range(60 * *down.low, 60 * *down.high, value_s));
-  else if (down.bound() == Bound::at_most)
-    add("at most " + time_said(60 * *down.high) + ": too few outages were simulated");
-  return words.empty() ? words : " (" + words + ')';
+    words = " (" + time_range(60 * *down.band_low, 60 * *down.band_high, value_s) + ", depending on the failure rates)";
+  if (down.bound() == Bound::two_sided && (!down.band_low || has_wide_interval(down))) {
+    const std::string interval = time_range(60 * *down.low, 60 * *down.high, value_s);
+    return words.empty() ? " (95 % confidence interval " + interval + ')' : words + ". At the expected rates, the 95 % confidence interval is " + interval;
+  }
+  if (down.bound() != Bound::at_most) return words;
+  return words + ". Too few outages were simulated to be sure, so it could be up to " + time_said(60 * *down.high);
 }
 
 AnswerLine availability_line(const ClusterFigures& figures) {
@@ -168,7 +168,7 @@ AnswerLine layout_line(const ClusterFigures& figures) {
 
 namespace {
 
-// "266 instances/s at most (the load is 100/s). After a zone fails, the cluster stops"
+// "266 instances/s at most (the load is 100/s). The failure of one zone can stop the cluster"
 std::string throughput_said(const ClusterFigures& figures, double healthy, const std::optional<ThroughputLeft>& left) {
   const Subject::Cluster& cluster = figures.cluster;
   const auto load = [&](double per_s) { return load_said(per_s, cluster.command_bytes, cluster.commands); };
@@ -177,9 +177,8 @@ std::string throughput_said(const ClusterFigures& figures, double healthy, const
     words += (cluster.is_load_assumed ? " (the assumed load is " : " (the load is ") + carried_said(cluster.demand_per_s, cluster.command_bytes) +
              (cluster.peak_per_s > 0 ? ", with peaks of " + carried_said(cluster.peak_per_s, cluster.command_bytes) : "") + ')';
   if (!left) return words;
-  const std::string effect = !left->stopped.empty() ? left->stopped
-                             : left->per_s > 0      ? "the cluster still sustains " + load(left->per_s)
-                                                    : "the cluster stops";
+  if (left->stopped.empty() && left->per_s <= 0) return words + ". The failure of one " + left->place + " can stop the cluster";
+  const std::string effect = left->stopped.empty() ? "the cluster still sustains " + load(left->per_s) : left->stopped;
   return words + ". After a " + left->place + " fails, " + effect;
 }
 
@@ -383,7 +382,7 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   std::string words = (is_rough ? "roughly " : "") + fixed(100 * *assumed->value, 0) + " % of the downtime";
   if (!cluster.empty()) words += " of " + plain(cluster);
   words += " comes from faults whose rate or duration is assumed, not measured";
-  if (!assumed->detail.empty()) words += ". The largest part comes from " + assumed->detail;
+  if (!assumed->detail.empty()) words += ". Among these faults, " + assumed->detail + " cause the most downtime";
   return worded_line("Assumed", words + as_hint(". Set your own rates under 'faults:', or estimate them from your outage logs with 'nines fit'"));
 }
 

@@ -104,7 +104,7 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
   if (figures.cluster.demand_per_s * figures.cluster.command_bytes * facts.stall_s > buffer_bytes)
     line.words +=
         ". A Java producer that sends over " + carried_said(1 / facts.stall_s, buffer_bytes) + " fills its buffer during a stall and then blocks";
-  line.words += ". The in-sync sets are managed by " + number_of(facts.controllers, "KRaft controller", "KRaft controllers") +
+  line.words += ". The ISRs are managed by " + number_of(facts.controllers, "KRaft controller", "KRaft controllers") +
                 (facts.are_controllers_apart ? " on separate machines" : " on the brokers' machines");
   return line;
 }

@@ -46,7 +46,7 @@ std::string plural_of_mode(std::string_view mode) {
                                          {"external-outage", "outages of managed services"},
                                          {"region-partition", "link failures between regions"},
                                          {"zone-partition", "link failures between zones"},
-                                         {"backbone-cut", "outages of the backbone network"},
+                                         {"backbone-cut", "backbone network outages"},
                                          {"site-loss", "permanent region losses"},
                                          {"zone-loss", "destroyed zones"},
                                          {"neighbours-loss", "lost pairs of regions"},

@@ -361,7 +361,7 @@ AnswerLine platforms_line(const Advice& advice) {
 }
 
 std::string with_options(const Reason& reason) {
-  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To choose it, add" + reason.options + '.'));
+  return analysis::plain(reason.words + (reason.options.empty() ? "" : " To choose that design, add" + reason.options + '.'));
 }
 
 std::string advice_title(const Advice& advice) {

@@ -45,7 +45,7 @@ void drop_lines(Requirement requirement, Needs& needs) {
 Concession less_uptime(const Candidate& design, const Needs& needs) {
   constexpr double reserve = 1.03;  // The full evaluation samples other elections.
   const double down = std::min(0.5, rounded_up(reserve * (design.down_minutes + design.down_error) / minutes_a_year)), uptime = 1 - down;
-  return {"less uptime", "an availability target of " + analysis::level_text(uptime), " --uptime " + percent_text(uptime),
+  return {"lower target", "an availability target of " + analysis::level_text(uptime), " --uptime " + percent_text(uptime),
           std::log(down / std::max(1e-9, 1 - needs.asked_uptime())), [uptime](Needs& changed) {
             drop_lines(Requirement::uptime, changed);
             changed.uptime = uptime;
@@ -53,7 +53,7 @@ Concession less_uptime(const Candidate& design, const Needs& needs) {
 }
 
 Concession lower_promise(double level) {
-  return {"less uptime", "a promise of " + analysis::level_text(level), " --promise " + percent_text(level), 2 - level, [level](Needs& changed) {
+  return {"lower target", "a promise of " + analysis::level_text(level), " --promise " + percent_text(level), 2 - level, [level](Needs& changed) {
             drop_lines(Requirement::promise, changed);
             changed.promise = level;
           }};

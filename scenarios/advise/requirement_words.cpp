@@ -260,7 +260,8 @@ std::string price_difference_said(const Candidate& from, const Candidate& to, co
     const Priced* priced = design->evaluation->costs().bill();
     if (priced == nullptr) return {};
     for (const cost::Item& item : priced->bill.items) {
-      const std::string part = item.category == cost::Category::compute ? "machines" : billed_part(item, installation_of(*design));
+      std::string part = item.category == cost::Category::compute ? "machines" : billed_part(item, installation_of(*design));
+      if (part == "Kubernetes") part = "the control plane";
       more[item.category == cost::Category::storage && part != "backups" ? "disks" : part] += sign * cost::value_of(item.amount.micros);
     }
   }

@@ -22,7 +22,7 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs); 
 
 // "brokers 420, secondary storage 310, traffic 90"; empty without prices.
 std::string bill_parts(const Candidate& whole);
-// The main items: "66 EUR more for Kubernetes and 12 EUR less for disks". Empty if the bills are alike.
+// The main items: "66 EUR more for the control plane and 12 EUR less for disks". Empty if the bills are alike.
 std::string price_difference_said(const Candidate& from, const Candidate& to, const std::string& currency);
 // A sentence for each assumption that causes more than a tenth of the bill. May be empty.
 std::string assumed_costs_said(const Candidate& whole, const Needs& needs);

@@ -44,7 +44,7 @@ struct Reasons::Way {
 
 namespace {
 
-constexpr const char* more_money = "more money";
+constexpr const char* more_money = "higher budget";
 
 Concession higher_budget(double cost, double budget, const std::string& currency) {
   const double amount = std::ceil(cost);
@@ -180,7 +180,7 @@ std::vector<Reason> Reasons::ways_out(std::optional<Candidate>& nearest) {
     if (std::isfinite(other.figures.cost)) reason.cost = other.figures.cost;
     reason.subject = subjects.size() > 2 ? "Several changes" : analysis::capitalized(fmt::format("{}", fmt::join(subjects, ", ")));
     reason.words =
-        fmt::format("With {}, you can run {}. This design has an availability of {}{}.{}", analysis::listed(conditions),
+        fmt::format("With {}, nines would recommend {}. That design has an availability of {}{}.{}", analysis::listed(conditions),
                     words_of(other.design, adviser_.needs_), analysis::percent_up(1 - other.down_minutes / minutes_a_year),
                     reason.cost ? " and costs " + money(*reason.cost) + " a month" : "", nearest ? changes_said(*nearest, other, adviser_.needs_) : "");
     reasons.push_back(std::move(reason));

@@ -18,7 +18,7 @@ std::string note_on_changes(const std::vector<Setting>& settings, const std::vec
   std::set<std::string> names;
   for (const Setting& setting : settings)
     if (is_short_name(setting.path)) names.insert(setting.path);
-  const std::string subject = names.size() == 1 ? shown(*names.begin()) + " also changes" : "these settings also change";
+  const std::string subject = names.size() == 1 ? shown(*names.begin()) + " also changes" : "to apply your settings, nines also changes";
   return fmt::format("{}: note: {} {}\n", prefix, subject, listed(changes));
 }
 

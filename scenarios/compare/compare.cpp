@@ -371,8 +371,7 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
   if (base.scenario == nullptr || head.scenario == nullptr) return;
   const std::vector<std::string> subjects = subjects_of(changed_settings(*base.scenario, *head.scenario));
   if (subjects.size() > 1)
-    answer.sentences.push_back("The two designs differ in " + analysis::listed(subjects) +
-                               ". So you cannot tell which of these differences explains the results.");
+    answer.sentences.push_back("The two designs differ in " + analysis::listed(subjects) + ". Any of these differences could explain the results.");
 }
 
 // Says on which terms the totals rest, and when the choice changes.

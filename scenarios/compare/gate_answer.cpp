@@ -109,8 +109,8 @@ std::string verdict_sentence(const Gated& gated) {
   const std::vector<const Gate*> gates = gates_with(verdict, gated);
   if (verdict == Verdict::passed) return passed_sentence(gated) + missing_figures_said(gated);
   const Gate& first = *gates.front();
-  const std::string others = gates.size() > 1 ? fmt::format(" {} {}.", analysis::number_of(gates.size() - 1, "more check", "more checks"),
-                                                            verdict == Verdict::failed ? "failed" : "cannot be decided")
+  const std::string others = gates.size() > 1 ? fmt::format(" {} {}.", analysis::number_of(gates.size() - 1, "other check", "other checks"),
+                                                            verdict == Verdict::failed ? "also failed" : "cannot be decided either")
                                               : "";
   return analysis::plain(verdict == Verdict::failed ? "Failed: " + first.summary : "Undecided: it is not known whether " + first.text) + '.' +
          others + missing_figures_said(gated);
@@ -132,7 +132,7 @@ std::vector<std::string> notes_of(const Gated& gated) {
   }
   for (std::size_t i = 0; i < gated.may_matter; ++i) unjudged.push_back(gated.unjudged[i].because);
   add_notes("Changed", gated.changed, notes);
-  add_notes("Not judged, may matter", unjudged, notes);
+  add_notes("Needs manual review", unjudged, notes);
   add_notes("Not judged", gated.unjudged_groups, notes);
   return notes;
 }

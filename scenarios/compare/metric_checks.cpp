@@ -189,8 +189,8 @@ void label_family(const std::vector<MetricName>& listed, std::size_t size, Check
   std::vector<std::string> subjects;
   subjects.reserve(listed.size());
   for (const MetricName& name : listed) subjects.push_back(member_called(name).value().subject);
-  row.note = "The row '" + row.label + "' covers " + analysis::listed(subjects) + '.';
-  if (subjects.size() > 1) row.note += " It shows only the values for " + subjects.front() + '.';
+  row.note = "The '" + family + (check.finding == Check::Finding::worse ? "' check fails for " : "' check is undecided for ") + analysis::listed(subjects) + '.';
+  if (subjects.size() > 1) row.note += " The table shows the values for " + subjects.front() + '.';
 }
 
 // One check for a family of metrics: that of the worst one. It lists the others that failed.

@@ -286,7 +286,8 @@ void ask_for_confirmation(const GateRules& rules, const std::string& word, Check
   analysis::Gate& gate = check.gate;
   if (check.finding != Check::Finding::worse) return;
   if (!is_confirmed(rules, word)) {
-    gate.row.note += (gate.row.note.empty() ? "To accept the failed check '" + gate.row.label + '\'' : " To accept this change") + ", add --confirm " + word;
+    gate.row.note +=
+        (gate.row.note.empty() ? "To accept the failure of the '" + gate.row.label + "' check" : " To accept this change") + ", add --confirm " + word;
     return;
   }
   check.finding = Check::Finding::allowed;

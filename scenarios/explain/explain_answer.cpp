@@ -34,7 +34,8 @@ namespace {
 constexpr std::size_t most_causes = 3, most_improvements = 3;
 
 // "zone us-east-1/a fails", "any of its 3 nodes fails" or "any two of the three zones fail".
-std::string failure_words(const analysis::Survival& loss, std::size_t zones) {
+std::string failure_words(const analysis::Survival& loss, const analysis::Subject::Cluster& cluster) {
+  const std::size_t zones = cluster.zones;
   const std::size_t number = loss.names.size();
   const std::string first = analysis::plain(loss.names.front());
   if (loss.places == 1)
@@ -43,7 +44,8 @@ std::string failure_words(const analysis::Survival& loss, std::size_t zones) {
                           : fmt::format("any one of the {} {}s", number, loss.what)) +
            " fails";
   if (number == 1) return "zones " + first + " both fail";
-  if (number == zones * (zones - 1) / 2) return "any two of the " + (zones == 3 ? "three" : std::to_string(zones)) + " zones fail";
+  if (number == zones * (zones - 1) / 2)
+    return "any two of the " + (zones == 3 ? "three" : std::to_string(zones)) + (zones == cluster.regions.size() ? " regions fail" : " zones fail");
   return fmt::format("any of {} pairs of zones fails, such as {}", number, first);
 }
 
@@ -80,7 +82,7 @@ std::string weakest_words(const world::Options& world, std::size_t cluster, cons
   std::string words = stopped < partitions ? fmt::format("{} of {} stop{}", stopped, subject.words.partitions(partitions), stopped == 1 ? "s" : "")
                                            : "the cluster stops";
   if (weakest->what == "region" && world::failover_of(world, cluster) != nullptr) words += " until the failover";
-  words += " if " + failure_words(*weakest, subject.zones);
+  words += " if " + failure_words(*weakest, subject);
   if (survived == "zone" || survived == "region") return words + ". However, " + survival_words(survived, figures);
   return survived.empty() ? words : words + ". However, it survives the loss of any one " + survived;
 }
@@ -169,7 +171,7 @@ void add_practice(const DowntimeSplit& split, const std::vector<Improvement>& im
                   const analysis::ProductWords& words, std::vector<analysis::AnswerLine>& lines) {
   const auto saves_more = [&](const Improvement& one) { return one.minutes_a_year >= split.practice->minutes / 2; };
   if (split.practice && std::none_of(improvements.begin(), improvements.end(), saves_more))
-    lines.push_back({improvements.empty() ? "Best change" : "Practice", analysis::reworded(practice_said(*split.practice), words)});
+    lines.push_back({improvements.empty() ? "Best change" : "Operations", analysis::reworded(practice_said(*split.practice), words)});
   if (!improvements.empty()) return;
   if (!can_propose_changes(cluster))
     lines.push_back({"Not tried", "we did not vary the replicas or zones, because the cluster has several node pools or a custom placement"});

@@ -107,7 +107,7 @@ std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, con
   std::string words = exporter->fills_after > 0ns ? "if the exporters stop, the disks fill up in " + analysis::time_said(seconds(exporter->fills_after))
                                                   : "the disks are full as soon as exports stop";
   if (exporter->fills_after < night)
-    words += ". To get through a night (16 h) without exports, each disk would need " +
+    words += ". To ride out an overnight export outage of 16 h, each disk would need " +
              analysis::said(std::ceil(BrokerDisks(scenario, world, cluster).size_for(night) / 0x1p30)) + " GiB";
   return analysis::AnswerLine{"Full disk", words};
 }

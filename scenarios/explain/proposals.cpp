@@ -133,7 +133,7 @@ class Changes {
     for (const NodePool* pool : pools_)
       if (pool->disk.size_bytes > 0 && static_cast<double>(pool->disk.size_bytes) < gib * 0x1p30)
         settings.push_back({.path = "topology.nodePools." + pool->name + ".disk.size", .value = fmt::format("{:.0f}Gi", gib)});
-    add(fmt::format("use disks of {:.0f} GiB, which take {} to fill up if the exporters stop", gib, analysis::time_said(seconds(disks->lasts))),
+    add(fmt::format("increase the disks to {:.0f} GiB, so that they take {} to fill up if the exporters stop", gib, analysis::time_said(seconds(disks->lasts))),
         std::move(settings));
   }
 

@@ -41,8 +41,12 @@ void add_latency(const Played& played, const IncidentResult& result, analysis::S
 
 std::string outage_words(const std::vector<OutageStatement>& outages) {
   std::string words;
-  for (const OutageStatement& outage : outages)
-    words += (words.empty() ? "" : ". Also, ") + outage.words + (outage.why.empty() ? "" : ". This happens because " + outage.why);
+  for (const OutageStatement& outage : outages) {
+    if (!words.empty() && outage.about == OutageStatement::About::cluster)
+      words += ". The longest complete outage lasts " + analysis::time_said(seconds(outage.length())) + ", starting at " + clock_text(outage.from);
+    else
+      words += (words.empty() ? "" : ". Also, ") + outage.words + (outage.why.empty() ? "" : ". This happens because " + outage.why);
+  }
   return words.empty() ? "none that lasts a second or more" : words;
 }
 
@@ -50,7 +54,8 @@ std::string outage_words(const std::vector<OutageStatement>& outages) {
 void add_stop(const IncidentResult& result, const std::vector<OutageStatement>& outages, analysis::ShortAnswer& answer) {
   if (result.stopped.value.value_or(0) <= 0 || std::ranges::count(outages, OutageStatement::About::partitions, &OutageStatement::about) > 0) return;
   const IncidentResult::Figure& stopped = result.stopped;
-  answer.lines.push_back({"Stopped", "the longest period " + stopped.label + " lasts " + stopped.text + (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
+  answer.lines.push_back({"Stopped", (result.has_leader ? "writes stop for " : "there is no leader for ") + stopped.text +
+                                         (stopped.note.empty() ? "" : " (" + stopped.note + ')')});
 }
 
 // Adds a line about acknowledged data that is lost.
@@ -104,14 +109,14 @@ void add_retries(const Played& played, analysis::ShortAnswer& answer) {
                                     ? "all retried requests succeed in the end"
                                     : analysis::number_of(all.completed_by_retry, "retry succeeds", "retries succeed");
   answer.lines.push_back({"Retries", "clients retry " + analysis::number_of(all.client_retries, "time", "times") + ", and " + successes +
-                                         ". Retries raise the load to " + analysis::fixed(times.overall, 2) +
-                                         " times its normal level on average, and to " + analysis::fixed(times.peak, 1) + " times at the peak"});
+                                         ". With the retries, the load averages " + analysis::fixed(times.overall, 2) +
+                                         " times its normal level and peaks at " + analysis::fixed(times.peak, 1) + " times that level"});
 }
 
 void add_exports(const Played& played, analysis::ShortAnswer& answer) {
   const std::optional<ExportLag> lag = export_lag(played);
   if (!lag) return;
-  const std::string what = lag->stopped > 0ns ? "stop for " + analysis::time_said(seconds(lag->stopped)) : "fall behind the load";
+  const std::string what = lag->stopped > 0ns ? "the exporters stop for " + analysis::time_said(seconds(lag->stopped)) : "the exporters fall behind";
   const std::string drains =
       lag->caught_up
           ? " and drains in " + analysis::time_said(seconds(*lag->caught_up - lag->most_at))
@@ -215,7 +220,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
   for (analysis::AnswerLine& line : sickness_lines(played, scenario.clusters[played.incident.cluster])) answer.lines.push_back(std::move(line));
   if (auto members = member_words(played)) answer.lines.push_back({replica_words(played).members, std::move(*members)});
   if (const auto start = longest_start_words(played))
-    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("the slowest restart of a {broker} takes ") + *start});
+    answer.lines.push_back({"Startup", product_of(scenario.clusters[played.incident.cluster]).words.say("the slowest {broker} restart takes ") + *start});
   add_lost_data(played, answer);
   add_latency(played, result, answer);
   add_lost_writer(played, answer);

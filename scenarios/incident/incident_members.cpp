@@ -87,7 +87,7 @@ std::optional<std::string> in_sync_words(const Played& played) {
     last = std::max(last, history[i].at);
   }
   if (left == 0) return std::nullopt;
-  return fmt::format("{} the ISR from {} on. {}", analysis::number_of(left, "replica leaves", "replicas leave"), clock_text(first),
+  return fmt::format("{} out of the ISR, starting at {}. {}", analysis::number_of(left, "replica drops", "replicas drop"), clock_text(first),
                      back == left ? "All have rejoined by " + clock_text(last)
                                   : fmt::format("At the end, {} still missing", analysis::number_of(left - back, "is", "are")));
 }

@@ -26,7 +26,8 @@ class ResultReader {
   }
 
   IncidentResult read(RecoveryEnd end) const {
-    IncidentResult result{.failed = failed(), .stopped = stopped()};
+    IncidentResult result{.failed = failed()};
+    add_stop(result);
     const bool has_commands = played_.timeline.total.offered > 0;
     if (played_.faults.empty() || !has_commands) {
       result.verdict = has_commands ? "No fault happens" : "No request is sent";
@@ -71,15 +72,16 @@ class ResultReader {
   }
 
   // A partition can keep its leader and still take no writes, such as while it waits for its in-sync replicas.
-  IncidentResult::Figure stopped() const {
+  void add_stop(IncidentResult& result) const {
     const std::optional<StoppedPartitions> longest = stopped_partitions(played_);
     const auto keeps_leader = [&](const world::Outage& one) {
       return longest && one.end == longest->to && one.phase != world::Phase::election && one.phase != world::Phase::quorum;
     };
     const bool elects_itself = played_.world.clusters[played_.incident.cluster].controllers().empty();
-    const bool is_of_writes = !elects_itself || std::ranges::any_of(outages_, keeps_leader);
-    const char* label = is_of_writes ? "without writes" : "without a leader";
-    if (!longest) return {0.0, "0 s", label, ""};
+    result.has_leader = !elects_itself || std::ranges::any_of(outages_, keeps_leader);
+    const char* label = result.has_leader ? "without writes" : "without a leader";
+    result.stopped = {0.0, "0 s", label, ""};
+    if (!longest) return;
     std::vector<std::string> notes;
     const std::size_t count = longest->partitions.size();
     if (partitions() > 1)
@@ -89,7 +91,7 @@ class ResultReader {
     if (longest->to >= end_) notes.emplace_back("still ongoing at the end");
     std::string note;
     for (const std::string& one : notes) note += (note.empty() ? "" : ", ") + one;
-    return {seconds(longest->length()), in_words(longest->length()), label, note};
+    result.stopped = {seconds(longest->length()), in_words(longest->length()), label, note};
   }
 
   // The fault whose recovery is described: the last one before the longest outage, or the first one if there is no outage.

@@ -24,7 +24,8 @@ struct IncidentResult {
   Figure recovery{};             // From the start of the fault until latency and errors are normal again.
   std::string recovery_words{};  // The same as a line of the answer. It is empty if there is no fault or no command.
   Outcome outcome = Outcome::unknown;
-  std::string verdict{};  // "Recovers in 20 s"
+  std::string verdict{};    // "Recovers in 20 s"
+  bool has_leader = false;  // The stopped partitions may have had a leader, which accepted no writes.
 };
 
 // The film of a replay ends too soon after its outage to judge latency and errors.

@@ -69,8 +69,8 @@ std::string start_words(const PlayedStart& one) {
     add(start.replay, " to replay the log");
   else
     add(start.catch_up, start.needs_snapshot ? " to receive a snapshot" : " to catch up with the leader");
-  return analysis::time_said(seconds(start.counts())) + " and begins at " + clock_text(one.from) +
-         (steps.empty() ? "" : ". This includes " + analysis::listed(steps));
+  return analysis::time_said(seconds(start.counts())) + ", starting at " + clock_text(one.from) +
+         (steps.empty() ? "" : ". This time includes " + analysis::listed(steps));
 }
 
 std::vector<std::string> start_lines(const Played& played) {

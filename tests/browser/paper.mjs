@@ -35,7 +35,7 @@ async function advice() {
   await shows(page, '#paper h1', /^Recommended: 3 zones$/);
   await shows(page, '#paper .lead', /^Run 3 brokers in 3 zones of us-east-1/);
   await shows(page, '#paper .alarms li', /The whole installation has \d+ machines and costs [\d,]+ USD a month, or [\d,]+ USD a year\./);
-  await shows(page, '#paper dd', /^100 instances\/s\. The design must sustain peaks of 125\/s \(154\/s including the safety margin\)\. Each process is assumed to have one task$/, /^1,200 USD a month$/, /24x7 on-call staff/);
+  await shows(page, '#paper dd', /^100 instances\/s\. The design must sustain peaks of 125\/s, or 154\/s with the safety margin\. Each process is assumed to have one task$/, /^1,200 USD a month$/, /24x7 on-call staff/);
   await shows(page, '#paper .title', /^Camunda 8\.9 for 100 instances\/s in Virginia \(us-east-1\) on AWS$/);
   await row_says(page, 'Verdict', /^✓ met, but some clients need 2\.6 minRecommended/);
   await row_says(page, 'Cost a month, only the brokers', /^\d+ USD[\d,]+ USD a year$/);

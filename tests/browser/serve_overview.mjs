@@ -254,7 +254,7 @@ async function own_sites(page, user) {
   is(page, await page.locator('.checks li').isVisible(), false, 'the requirements of a closed verdict');
   await check_all_looks(page);
   await user.fill('.sidebar > .fields', {'Availability target': '99.999%'});
-  await shows(page, '.judgement > summary', /^✗ 0 of 1 .*Not met: uptime 99\.999 %$/);
+  await shows(page, '.judgement > summary', /^✗ 0 of 1 .*Not met: uptime target of 99\.999 %$/);
   await shows(page, '.tiles > .missed', /^Downtime per year✗.*99\.999 % allows 5\.3 min/);
   await page.locator('.judgement > summary').click();
   await shows(

@@ -124,7 +124,7 @@ class Changes {
                        : resilience(*is) == 0 ? "does not survive a "
                        : is_gain              ? "recovers from a "
                                               : "does not fully survive a ";
-    const std::string words = verb + place_called(kind, to_) + " failure";
+    const std::string words = verb + place_called(kind, to_) + " outage";
     // A gain counts more for a larger place, and a loss for a smaller one, which fails more often.
     all_.push_back({is_gain, weight_of_survival + (is_gain ? 1 : -1) * static_cast<double>(kind), words});
   }
@@ -133,11 +133,14 @@ class Changes {
     const std::optional<LossOutcome>&was = from_.loss(kind), &is = to_.loss(kind);
     if (!was || !is || !lost_data_matters.is_exceeded(was->lost_s, is->lost_s)) return;
     const bool is_gain = is->lost_s < was->lost_s;
-    const std::string words = is->lost_s <= 0 ? "keeps its data " + when
-                              : std::isinf(is->lost_s)
-                                  ? "can lose all data " + when
-                                  : fmt::format("loses {} {} of data {}", is_gain ? "at most" : "up to",
-                                                time_said(is->lost_s), when);
+    const std::string before = was->lost_s <= 0          ? "none"
+                               : std::isinf(was->lost_s) ? "all of it"
+                                                         : time_said(was->lost_s);
+    const std::string words =
+        is->lost_s <= 0 ? "keeps its data " + when
+        : std::isinf(is->lost_s)
+            ? "can lose all data " + when
+            : fmt::format("loses up to {} of data {} (instead of {})", time_said(is->lost_s), when, before);
     all_.push_back({is_gain, weight_of_data, words});
   }
 
@@ -181,7 +184,7 @@ class Changes {
     const std::string by =
         ratio >= 3 ? said(ratio) + " times the"
                    : fmt::format("{:.0f} % {}", 100 * std::fabs(ratio - 1), ratio > 1 ? "more" : "less");
-    all_.push_back({ratio > 1, log_ratio(was, is), "has " + by + " capacity"});
+    all_.push_back({ratio > 1, log_ratio(was, is), "has " + by + " throughput"});
   }
 
   void add_time(const char* metric, const char* verb, Margin margin) {
@@ -205,7 +208,7 @@ std::string clauses_of(const std::vector<Change>& changes) {
   return listed(all);
 }
 
-// After "It": "survives a zone failure. However, it sustains 8 % less load".
+// After "It": "survives a zone outage. However, it sustains 8 % less load".
 std::string balance_said(const Changes& changes) {
   const std::string gains = clauses_of(changes.gains()), losses = clauses_of(changes.losses());
   if (gains.empty())

@@ -190,7 +190,7 @@ class Headline {
     const std::string flaw = is_fragile ? fmt::format(", but does not survive a {} outage", first.places.zone)
                              : other.is_ruled_out() ? ", but is ruled out"
                                                     : "";
-    board_.sentences.push_back(fmt::format("The cheapest design overall is {}. It costs {} less per month{}.",
+    board_.sentences.push_back(fmt::format("The cheapest alternative, {}, costs {} less per month{}.",
                                            quoted_name(other), money(less), flaw));
   }
 

@@ -97,8 +97,8 @@ std::string systemic_note(const Shown& shown, const Board& board) {
   if (!minutes || !losses || minutes->second <= 0) return {};
   const bool is_assumed = std::ranges::any_of(shown, &Design::is_systemic_assumed);
   return fmt::format(
-      "Operator errors and bugs cause {} of each design's yearly downtime{}. The table does not count the "
-      "quorum losses that they cause ({} per year).",
+      "Operator errors and bugs cause {} of each design's yearly downtime{}. They also cause {} quorum "
+      "losses per year, which the table does not count.",
       span_said(*minutes, " min"), is_assumed ? " (at assumed rates)" : "", span_said(*losses));
 }
 
@@ -188,8 +188,7 @@ std::string commands_note(const Shown& shown) {
 std::string storage_note(const Shown& shown) {
   if (std::ranges::none_of(shown, [](const Design* design) { return design->brokers_per_s.has_value(); }))
     return {};
-  return "The secondary storage limits the throughput. nines assumes a size for that storage and does not "
-         "include its cost. "
+  return "The secondary storage limits the throughput. Its size is assumed, and its cost is not included. "
          "The number in brackets is the throughput that the brokers could sustain without this limit.";
 }
 

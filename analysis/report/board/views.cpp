@@ -17,9 +17,9 @@ std::string lead_of(const Board& board) {
 std::string step_said(const Row& row) {
   if (!row.step) return {};
   const Step& step = *row.step;
-  const std::string costs = '\'' + row.label + "' costs " + step.price + " more per month";
-  if (step.than == step.from) return "Compared with '" + step.from + "', " + costs + ". " + step.effect;
-  return "The design " + costs + " than it would " + step.than + ". " + step.effect;
+  const std::string than = step.than == step.from ? '\'' + step.from + '\'' : "it would " + step.than;
+  return "The design '" + row.label + "' costs " + step.price + " more per month than " + than + ". " +
+         step.effect;
 }
 
 std::vector<std::string> closing_notes(const Board& board) {

@@ -172,7 +172,7 @@ std::string given_up_said(const DesignStanding& chosen, const DesignStanding& ot
   const std::vector<std::string> all = given_up(chosen, other);
   std::string words;
   for (std::size_t i = 0; i < std::min(most, all.size()); ++i) words += (i == 0 ? "" : ". ") + capitalized(all[i]);
-  return all.size() > most ? words + ". These are only the two largest drawbacks" : words;
+  return all.size() > most ? words + ". There are also some smaller drawbacks" : words;
 }
 
 std::optional<std::size_t> safest_rival(const DesignStanding& chosen, std::span<const DesignStanding> rivals) {

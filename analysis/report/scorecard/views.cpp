@@ -29,9 +29,9 @@ std::string appended_sentence(const Score& score) {
   const std::string unknown = score.text == "not known" ? score.text : "not known (" + score.text + ')';
   if (metric == named::latency_p99) return "The p99 latency is " + (score.is_known ? score.words : unknown);
   if (metric == named::tolerated) return score.is_known ? "The cluster tolerates " + score.text : "The fault tolerance is " + unknown;
-  const std::string failure = "After a" + score.title.substr(score.title.rfind(' ')) + " fails, ";
-  if (score.value == 0.0) return failure + "the cluster stops";
-  return failure + (score.is_known ? "the cluster sustains " + score.text : "the throughput is " + unknown);
+  const std::string place = score.title.substr(score.title.rfind(' ') + 1);
+  if (score.value == 0.0) return "The failure of one " + place + " can stop the cluster";
+  return "After a " + place + " fails, " + (score.is_known ? "the cluster sustains " + score.text : "the throughput is " + unknown);
 }
 
 // The line of a row, with the rows that a brief answer appends to it.
@@ -85,11 +85,11 @@ std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecar
   return groups;
 }
 
-// "node or disk", "zone (or destroyed)". `fails` is the verb for losses that end.
+// "node or disk", "zone down/destroyed". `fails` is the verb for losses that end.
 std::string losses_called(const Scorecard& card, const std::vector<std::size_t>& rows, const std::string& fails = {}) {
   const auto ends = [&](std::size_t r) { return card[r].row->loss.value().verb == "fails"; };
   if (!ends(rows.front())) return in_sentence(card[rows.front()].title);
-  if (!ends(rows.back())) return noun_of(card[rows.front()]) + (fails.empty() ? " (or destroyed)" : fails + " or is destroyed");
+  if (!ends(rows.back())) return noun_of(card[rows.front()]) + (fails.empty() ? " down/destroyed" : fails + " or is destroyed");
   std::string words;
   for (const std::size_t r : rows) words += (r == rows.front() ? "" : r == rows.back() ? " or " : ", ") + noun_of(card[r]);
   return words + fails;

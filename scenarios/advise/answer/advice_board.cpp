@@ -101,11 +101,12 @@ std::shared_ptr<const analysis::board::Board> advice_board(const Advice& advice)
 std::string reason_for_choice(const Advice& advice) {
   if (!advice.fits || !std::isfinite(advice.choice.value().figures.cost)) return {};
   const Needs& needs = advice.needs;
-  std::string words = "This ";
-  words += has_totals(advice)
-               ? "design meets every requirement. If you include the cost of downtime, no other suitable design is more than 1 % cheaper"
-           : advice.is_simplest ? "design meets every requirement. We found a design that costs up to 3 % less, but it is harder to operate"
-                                : "is the cheapest design we found that meets every requirement";
+  std::string words = has_totals(advice) ? "This design meets your requirements. If you include the cost of downtime, it costs at most 1 % more than "
+                                           "the cheapest design that meets them"
+                      : advice.is_simplest
+                          ? "This design meets every requirement. We chose it over a slightly cheaper design (up to 3 % less), because it "
+                            "uses fewer machines or spreads them evenly over the zones"
+                          : "This is the cheapest design we found that meets every requirement";
   std::vector<std::string> limits;
   if (passes_over_layout(advice)) limits.emplace_back("use at least 3 zones");
   if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("stay in one region");

@@ -39,11 +39,10 @@ std::string brief_cost_words(const Advice& advice) {
   if (!scenario.costs.licence) lacks.emplace_back("licence");
   if (!scenario.costs.staff) lacks.emplace_back("staff");
   lacks.emplace_back("taxes");
-  std::string words = money(choice) + " a month";
-  if (advice.whole && advice.whole->figures.cost > choice.figures.cost)
-    words +=
-        std::string(advice.needs.start ? " for this scenario" : " for the brokers") + ", or " + money(*advice.whole) + " for the whole installation";
-  return words + ", excluding " + analysis::listed(lacks);
+  const std::string excluded = ", excluding " + analysis::listed(lacks);
+  if (!advice.whole || advice.whole->figures.cost <= choice.figures.cost) return money(choice) + " a month" + excluded;
+  return money(choice) + (advice.needs.start ? " a month" : " a month for the brokers") + excluded +
+         ". A complete installation, including the secondary storage, costs " + money(*advice.whole);
 }
 
 // The defaults of requirements come first, because they choose the design.

@@ -81,7 +81,7 @@ bool lacks_one_machine(const Advice& advice) {
 
 std::string needed_said(const Needs& needs) {
   const std::string with_margin = load_amount(needs.least_capacity(), needs), peak = load_amount(needs.peak(), needs);
-  return "peaks of " + peak + (with_margin == peak ? "" : " (" + with_margin + " including the safety margin)");
+  return "peaks of " + peak + (with_margin == peak ? "" : ", or " + with_margin + " with the safety margin");
 }
 
 std::string throughput_of_choice_said(const Advice& advice, analysis::ClusterFigures figures) {

@@ -163,8 +163,8 @@ analysis::AnswerLine rebuild_line(const Advice& advice) {
   const std::string limit = analysis::exact_time_said(seconds(rebuild_limit(needs).value_or(working_day)));
   if (advice.slowly_rebuilt) {
     const double extra = choice.figures.cost - advice.slowly_rebuilt->figures.cost;
-    words = words + fmt::format(" Keeping this within {1}{0} accounts for {2} of the monthly cost.",
-                                needs.rebuild ? "" : " (the default limit)", limit,
+    words = words + fmt::format(" Meeting the {}rebuild limit of {} adds {} to the monthly cost.",
+                                needs.rebuild ? "" : "default ", limit,
                                 analysis::money_said(extra, advice.currency));
     if (!needs.rebuild) words = words + as_hint(" Use --rebuild to change the limit.");
   } else if (needs.is_rebuild_out_of_reach) {

@@ -64,8 +64,8 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
     std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
-    if (items > 1) line += ". The largest item costs " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency;
-    line += " (" + largest->what + ')';
+    line += items > 1 ? ". The largest item is '" + largest->what + "', at " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency
+                      : " (" + largest->what + ')';
     parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });
@@ -78,12 +78,12 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   if (const std::string dates = dates_for_readers(bill); dates_of_prices(bill)) {
     std::string said = "the price lists date " + dates;
     if (const std::size_t old = old_sources(bill, as_of).size(); old > 0)
-      said += ". " + std::to_string(old) + (old == 1 ? " list is" : " lists are") + " more than six months old";
+      said += ", and " + std::to_string(old) + (old == 1 ? " of them is" : " of them are") + " more than six months old";
     answer.lines.push_back({.figure = "Prices", .words = std::move(said)});
   }
   if (priced.compression_saves_micros > 0)
     answer.next.push_back("Compression would save about " + cost::rounded(priced.compression_saves_micros, 0) + ' ' + bill.currency +
-                          " a month. To price it, run: " + command_line("cost", operand) + " --set " + scenario.clusters.front().path +
+                          " a month. For the details, run: " + command_line("cost", operand) + " --set " + scenario.clusters.front().path +
                           ".compression=gzip");
   if (scenario.costs.purchase == cost::Purchase::on_demand)
     answer.next.push_back("To price one-year reserved instances, run: " + command_line("cost", operand) + " --set costs.purchase=reserved-1y");

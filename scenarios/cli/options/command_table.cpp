@@ -36,7 +36,7 @@ constexpr CommandText command_rows[] = {
      "scenario is worse than the first.",
      "nines compare clusters/ --base origin/main --policy safety --enforce; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
     {Command::sweep, "sweep", "sweep FILE|NAME [options]", "evaluate many variants of a scenario",
-     "List the values to try with --vary, or under 'sweep:' in the scenario. The result shows which designs are worth their cost.",
+     "List the values to try with --vary, or under 'sweep:' in the scenario. The result shows the trade-off between cost and availability.",
      "nines sweep etcd-three-zones --vary members=3,5; nines sweep etcd-three-zones --vary regions=1,3; nines sweep etcd-three-zones --rtt 80ms "
      "--vary election-timeout=500ms,1s,2s; nines sweep camunda-three-zones --vary zones=1,2,3 --vary replicas=1,3; nines sweep sweep-camunda-sizes "
      "--method adaptive -o sizes.h5",
@@ -47,10 +47,10 @@ constexpr CommandText command_rows[] = {
      "nines advise --region frankfurt --load 20,000/day --tasks 10 --budget 2500EUR", advise},
     {Command::report, "report", "report FILE|NAME... [options]", "write an HTML report that you can share",
      "FILE is a scenario or a saved result. Readers need only a browser.", "nines report camunda-three-zones -o answer.html", report},
-    {Command::serve, "serve", "serve [FILE|NAME] [options]", "edit a design in the browser and see the results change",
+    {Command::serve, "serve", "serve [FILE|NAME] [options]", "edit a design in the browser, with live results",
      "The command starts a web server and prints the address of the page.", "nines serve; nines serve mine.yaml --port 8080", serve_page},
     {Command::merge, "merge", "merge FILE... [options]", "combine the shards of a sweep or a batch",
-     "FILE is the output file that you passed to each shard with -o. You can also give the journal, the folder where the shards record their "
+     "FILE is the output file that you passed to each shard with -o. You can also pass the journal directory, where the shards record their "
      "progress.",
      "nines sweep big.yaml --shard 1/2 -o big.h5; nines sweep big.yaml --shard 2/2 -o big.h5; nines merge big.h5", merge},
     {Command::submit, "submit", "submit FILE|NAME... -o RESULT [options]", "prepare a sweep or a batch for Slurm or Kubernetes",
@@ -63,7 +63,8 @@ constexpr CommandText command_rows[] = {
      "from.",
      "nines validate my-cluster.yaml --explain", validate},
     {Command::list, "list", "list [scenarios|sweeps|profiles|faults|distances|disks|prices|clients] [options]", "list the built-in scenarios",
-     "By default, nines shows only a few that make good starting points. To see a complete list, name a category, such as 'scenarios' or 'profiles'.",
+     "By default, nines shows only a few that make good starting points. Run 'nines list scenarios' to see all of them. You can also list other "
+     "categories, such as 'profiles'.",
      "nines list profiles", list},
     {Command::init, "init", "init [FILE] [options]", "create a scenario file",
      "If you give a region and a load, nines sizes the cluster for you. Otherwise it writes an example scenario. To copy a built-in scenario or a "
@@ -77,7 +78,7 @@ constexpr CommandText command_rows[] = {
      "nines import values.yaml --zones 3 -o mine.yaml; nines import rendered.yaml eksctl.yaml -o mine.yaml; nines import nodes.json pods.json -o "
      "mine.yaml",
      import_deployment},
-    {Command::schema, "schema", "schema [options]", "print the format of scenario files",
+    {Command::schema, "schema", "schema [options]", "print the schema for scenario files",
      "The output describes every key, with its allowed values and its default.",
      "nines schema -o nines.schema.json; nines schema --format markdown -o format.md", schema},
     {Command::completion, "completion", "completion bash|zsh|fish", "print a shell completion script",

@@ -116,7 +116,7 @@ std::vector<Option> options_into(Arguments& a) {
        bit(Command::report), texts(a.sweep.only), Option::in_output},
       {"format", "KIND",
        "Read a saved .h5 result and print its designs, instead of creating an HTML report. Choose 'csv' or 'jsonl' for all figures. Choose 'json' "
-       "for the comparison table and each design's verdict (overall result)",
+       "for the comparison table and each design's overall result",
        bit(Command::report), choice(a.format, "csv jsonl json"), Option::in_output},
       {"scorecard", "",
        "With '--format json', print each design's scorecard instead of the comparison table. A scorecard lists the design's metrics and shows how "
@@ -133,29 +133,29 @@ std::vector<Option> options_into(Arguments& a) {
        shaping | Option::in_designs},
       {"data-in", "AREA", "Keep all data and backups within this area. Give 'eu' or a country, such as 'germany'", of_advise, text(business.data_in), requirement},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s). A plain rate such as 200/s counts process instances "
-       "for Camunda and log entries for other products",
+       "The load, such as 200/s, 20k/day, 5M/year, '100 tasks/s' or 20MB/s (default: 100/s). For Camunda, 200/s means 200 process instances per "
+       "second. For other products, it means 200 log entries per second",
        of_needs, stated_load(business.load), requirement},
       {"peak", "RATE", "The peak load that the cluster must sustain (default: 25% above --load)", of_needs, stated_load(business.peak), requirement},
       {"growth", "SHARE", "The yearly load growth, such as 40%. The recommendation then includes a three-year plan", of_advise,
        yearly_growth(a.needs.growth), requirement},
       {"busiest-day", "N", "The number of process instances on the busiest day, such as 150k", of_advise,
        count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
-      {"busy-hours", "N", "How many hours a day clients start process instances. When you size the whole installation, the default is 8 hours",
-       of_advise, hours(business.busy_hours), requirement},
-      {"working-days", "N", "How many days a year clients start process instances. When you size the whole installation, the default is 250 days",
-       of_advise, count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
+      {"busy-hours", "N", "The number of hours per day with traffic (default: 8 with --whole, otherwise 24)", of_advise, hours(business.busy_hours), requirement},
+      {"working-days", "N", "The number of days per year with traffic (default: 250 with --whole, otherwise every day)", of_advise,
+       count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
       {"tasks", "N",
-       "The number of tasks per process instance (default: 1). If you are unsure, use 10. Count child process instances as part of --load", of_needs,
-       count(business.tasks, 0, 10'000, "a number from 0 to 10,000"), requirement},
+       "The number of tasks per process instance (default: 1). If you are unsure, use 10. If your process calls other processes, include their "
+       "instances in --load",
+       of_needs, count(business.tasks, 0, 10'000, "a number from 0 to 10,000"), requirement},
       {"bpmn", "FILE",
        "Read the process from this BPMN file, and count its tasks and log records. If the process calls other processes, repeat the option for each "
        "of their files",
        of_advise, texts(business.bpmn), requirement},
       {"process", "ID", "The main process in the BPMN files (default: the first one that no other process calls)", of_advise, text(business.process_name), requirement},
       {"branch", "ID=SHARE",
-       "How often a branch of the process is taken. ID names a sequence flow or a boundary event in the BPMN file. For example, 'rejected=5%' means "
-       "that 5% of instances follow the flow 'rejected'. You can repeat this option",
+       "The percentage of process instances that take a branch. ID names a sequence flow or a boundary event in the BPMN file. For example, "
+       "'rejected=5%' means that 5% of instances follow the flow 'rejected'. You can repeat this option",
        of_advise, texts(business.branches), requirement},
       {"repeat", "ID=N", "How many times an activity runs. ID names a loop or a multi-instance activity in the BPMN file. You can repeat this option",
        of_advise, texts(business.repeats), requirement},
@@ -171,8 +171,9 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, flag(business.whole), requirement},
       {"retention", "TIME", "How long process history is kept (default: 30days). For Kafka, NATS and Redpanda, this option sets the message retention",
        of_advise, duration(business.retention, 1min, century, "a duration such as 30days"), requirement},
-      {"optimize-retention", "TIME", "How long Optimize keeps its history (default: the value of --retention, or 180days if you set neither)",
-       of_advise, duration(business.optimize_retention, 1min, century, "a duration such as 180days"), requirement},
+      {"optimize-retention", "TIME",
+       "The retention period for Optimize data. It defaults to --retention if you set that option, and to 180days otherwise", of_advise,
+       duration(business.optimize_retention, 1min, century, "a duration such as 180days"), requirement},
       {"storage", "KIND",
        "The secondary storage, which is the database that Camunda exports to. Choose 'elasticsearch' (default), 'opensearch' or 'rdbms'. "
        "'postgresql' is an alias for 'rdbms'",
@@ -186,8 +187,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"latency", "TIME", "The maximum p99 latency of a process instance, such as 500ms. Time spent in job workers does not count", of_advise,
        duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
       {"currency", "CODE",
-       "The currency for the budget and all costs, such as EUR. The default is the currency of the budget, or else that of the downtime cost. "
-       "If neither specifies a currency, nines uses the currency of the price list",
+       "The currency for the budget and all costs, such as EUR. By default, nines uses the currency given in --budget or --downtime-cost. If neither "
+       "specifies a currency, nines uses the currency of the price list",
        of_advise, text(business.currency, is_currency_code, "a currency such as EUR"), requirement},
       {"sites", "YAML", "Use your own data centres instead of a cloud. It is easier to describe them in a requirements file than on the command line", of_advise,
        yaml(premises, read_sites, &Premises::sites_text, "up to three sites, such as '{berlin: {halls: 2}, hamburg: {}, leipzig: {small: true}}'"),
@@ -201,8 +202,10 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, disk_price(premises), shaping | Option::in_designs},
       {"uptime", "SHARE", "The required availability, such as 99.95%", of_needs,
        availability(a.needs.uptime, above_0, below_1, "a share of time below 100 %, such as 99.95%"), Option::recorded | Option::in_requirements},
-      {"promise", "SHARE", "The monthly availability target, such as 99.9%. The cluster must meet it in 95 out of 100 months", of_advise,
-       availability(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
+      {"promise", "SHARE",
+       "The monthly SLA, such as 99.9%. The cluster must meet this SLA in at least 19 out of 20 months. To set a target for the long-term average, "
+       "use --uptime",
+       of_advise, availability(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
       {"budget", "AMOUNT", "The highest acceptable monthly cost, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
       {"downtime-cost", "AMOUNT",
        "The cost of one hour of downtime, such as 4000EUR. With this option, nines recommends the design with the lowest total annual cost, "
@@ -210,7 +213,7 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, downtime_cost(business.downtime_cost), requirement},
       {"business-hours", "HOURS", "The hours during which downtime costs money, such as 8x5 or 'Mon-Fri 8-18' (default: 24x7)", of_advise,
        hours_of_week(business.business_hours), requirement},
-      {"maintenance-window", "", "Assume that upgrades and patches happen at times when downtime costs nothing", of_advise,
+      {"maintenance-window", "", "Assume that upgrades and patches run in a maintenance window, so their downtime costs nothing", of_advise,
        flag(business.has_maintenance_window), requirement},
       {"zones", "N", "The minimum number of zones (default: 3)", of_needs, whole(a.needs.zones, 1, most_zones_of_a_region), Option::recorded | Option::in_requirements},
       {"rpo", "TIME",
@@ -246,19 +249,18 @@ std::vector<Option> options_into(Arguments& a) {
        "Also write the result to FILE. Use .h5, .csv or .jsonl to save all designs. Use .html (with charts), .json, .md or .txt to save the "
        "recommendation. You can repeat this option",
        of_advise, texts(a.answer_paths), Option::in_output},
-      {"space", "FILE", "Also write the candidate designs to a sweep file. You can then evaluate them on several machines with 'nines sweep'",
-       of_advise, text(a.space), Option::in_output},
+      {"space", "FILE", "Also write the candidate designs to a sweep file. You can then evaluate them on several hosts with 'nines sweep'", of_advise,
+       text(a.space), Option::in_output},
       {"write", "FILE", "Write the recommended scenario to FILE (default: advice.yaml)", of_advise, text(a.write), Option::in_output},
       {"helm", "FILE",
-       "Also write values for Camunda's Helm chart (8.8 to 8.10) to FILE. In the same directory, nines writes a scenario file that reads these "
-       "values",
+       "Also write values for Camunda's Helm chart (Camunda 8.8 to 8.10) to FILE. A scenario that references FILE is saved in the same directory",
        of_needs | of_run | of_import, text(a.helm), Option::in_output},
       {"helm", "FILE",
-       "Write values for Camunda's Helm chart (8.8 to 8.10) to FILE. The values describe the cheapest design that meets all requirements under "
-       "'expect:'",
+       "Write values for Camunda's Helm chart (Camunda 8.8 to 8.10) to FILE. The values describe the cheapest design that meets all requirements "
+       "under 'expect:'",
        of_sweep, text(a.helm), Option::in_output},
       {"title", "TEXT",
-       "The title of the decision paper, a three-page report that recommends a design. To write the paper, use '-o FILE.html' or '-o FILE.md'",
+       "The title of the three-page report for decision makers (the decision paper). To create that report, use '-o FILE.html' or '-o FILE.md'",
        of_advise | of_compare, text(a.paper_title), Option::recorded | Option::in_output},
       {"author", "NAME", "The author of the decision paper", of_advise | of_compare, text(a.paper_author), Option::recorded | Option::in_output},
       {"listen", "ADDRESS", "Listen on this IP address, such as 0.0.0.0 in a container. The default is 127.0.0.1, which only this machine can reach",
@@ -302,30 +304,33 @@ std::vector<Option> options_into(Arguments& a) {
        "When the failure began, relative to the first request in the log. By default, nines assumes that it began when requests started to fail or "
        "slow down",
        of_incident, duration(a.observed.fault_at, 0s, 24h, "a duration such as 60s"), Option::in_logs},
-      {"column", "WHAT=NAME",
-       "Tell nines which column of your log holds a field. WHAT is the field ('sent', 'latency', 'end', 'result' or 'client'), and NAME is the "
-       "column's name. You can repeat this option",
+      {"column", "FIELD=COLUMN",
+       "Map a column of your log to a field that nines expects. For example, 'sent=ts' reads the send time from your column 'ts'. The fields are "
+       "'sent', 'latency', 'end', 'result' and 'client'. You can repeat this option",
        of_incident, request_columns(a.fit.columns), Option::in_logs},
       {"success", "RESULT,...",
-       "Count these values in the result column as success, such as '200,404'. By default, nines accepts 'ok', 'true', 200 to 399 and similar values", of_incident,
+       "The values in the result column that count as success, such as '200,404'. By default, nines accepts 'ok', 'true', 200 to 399 and similar "
+       "values",
+       of_incident,
        list(
            a.fit.columns.successes, [](std::string_view result) { return !result.empty(); }, "results such as 200,404"),
        Option::in_logs},
       {"observed", "FILE", "Compare the predicted downtime with a log of the cluster's real outages", of_run, text(a.observed.log), Option::in_logs},
       {"shortest", "TIME", "The shortest outage that your log records (default: 1min). Shorter outages are ignored in both the log and the prediction",
        of_run, duration(a.observed.shortest, 0s, 24h, "a duration such as 5min"), Option::in_logs},
-      {"against", "reference", "Show only the differences from Camunda's reference architecture, and how much downtime each one causes",
+      {"against", "reference", "Show only the deviations from Camunda's reference architecture, and the downtime that each deviation causes",
        bit(Command::explain), single_word(a.against_reference, "reference")},
-      {"region", "NAME", "Move the cluster to another region or city, such as 'eu-central-1' or 'frankfurt'. The zones keep their names", of_changing,
-       setting(a.settings, "region"), Option::in_scenario},
+      {"region", "NAME",
+       "Move the cluster to another region or city, such as 'eu-central-1' or 'frankfurt'. Zone labels such as 'a' and 'b' do not change",
+       of_changing, setting(a.settings, "region"), Option::in_scenario},
       {"rtt", "TIME",
        "Set the round-trip time between the cluster's regions, such as 80ms. For a single-region cluster, this sets the round-trip time between "
        "zones",
        of_changing, setting(a.settings, "rtt"), Option::in_scenario},
       {"machine", "TYPE", "Run the brokers on another machine type, such as m7i.xlarge", of_changing, setting(a.settings, "machine"), Option::in_scenario},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. A plain rate such as 200/s counts process instances for Camunda and log entries "
-       "for other products",
+       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. For Camunda, 200/s means 200 process instances per second. For other products, "
+       "it means 200 log entries per second",
        of_changing, setting(a.settings, "load"), Option::in_scenario},
       {"tasks", "N", "The number of tasks per process instance", of_changing, setting(a.settings, "tasks"), Option::in_scenario},
       {"set", "PATH=VALUE",
@@ -345,12 +350,13 @@ std::vector<Option> options_into(Arguments& a) {
       {"method", "KIND",
        "Choose 'simulate', 'exact', 'auto' or 'adaptive'. With 'exact', the results are computed analytically. With 'auto', nines uses 'exact' if "
        "that method supports every design, and simulates otherwise. With 'adaptive', it evaluates all designs analytically and then simulates the "
-       "best ones. The default is 'simulate' for a sweep that is defined in a file. If you use only --vary, the default is 'exact' where possible",
+       "best ones. The default is 'simulate' if the scenario has a 'sweep:' section. Otherwise, nines computes the results analytically where "
+       "possible",
        of_space, choice(a.method, "simulate exact auto adaptive"), Option::recorded | Option::in_method},
       {"vary", "NAME=A,B,...",
        "Try each of these values. NAME is 'members', 'brokers', 'replicas', 'partitions', 'zones', 'regions', 'region', 'rtt', 'machine', 'load', "
-       "'tasks' or 'election-timeout'. It can also be a Kafka setting such as 'acks', or the path of a scenario key. Repeat the option to try all "
-       "combinations",
+       "'tasks' or 'election-timeout'. It can also be a Kafka setting such as 'acks', or the path of a scenario key. Repeat the option to vary "
+       "several parameters. nines then tries every combination",
        of_space, assignments(a.sweep.varied, "NAME=VALUE,VALUE, for example members=3,5"), Option::recorded, "axis"},
       {"only", "POINT",
        "Evaluate only some of the designs. Select them by number or by a sweep parameter, such as 'members=5'. You can repeat this option", of_space,
@@ -365,14 +371,13 @@ std::vector<Option> options_into(Arguments& a) {
        "Split a batch of scenarios into N shards, and run only shard K (default: the shard assigned by Slurm, Kubernetes or AWS Batch). Combine the "
        "shards with 'nines merge'",
        of_run, parsed(a.sweep.shard, read_shard, "K/N, the K-th of N parts, such as 1/3"), Option::in_method},
-      {"resume", "", "Resume a batch from its journal (the record of its progress), and evaluate only new and changed files", of_run,
-       flag(a.sweep.resume), Option::in_method},
+      {"resume", "", "Resume a batch from its progress journal. Only new and changed files are evaluated", of_run, flag(a.sweep.resume), Option::in_method},
       {"keep-journal", "", "Keep the journal of a batch after the result is written", of_run, flag(a.sweep.keep_journal), Option::in_method},
       {"engine", "KIND", "Choose 'slurm' for a job array, or 'kubernetes' for an Indexed Job", of_submit, choice(a.submit.engine, "slurm kubernetes")},
-      {"shards", "N", "Split the work into N shards. Each shard should run for at least 30 seconds", of_submit, whole(a.submit.shards, 2u, most_shards)},
+      {"shards", "N", "Split the work into N shards. Choose N so that each shard runs for at least 30 seconds", of_submit, whole(a.submit.shards, 2u, most_shards)},
       {"image", "NAME", "The container image to run. It must have nines in its PATH", of_submit, text(a.submit.image)},
       {"storage-class", "NAME",
-       "The storage class for a shared file system. The pods need one to run on several nodes. Without this option, all pods run on one node",
+       "A storage class that provides a shared file system, so that the pods can run on several nodes. Without it, all pods run on one node",
        of_submit, text(a.submit.storage_class)},
       {"write", "FILE", "Pick the cheapest design that meets all requirements under 'expect:', and write it to FILE as a scenario", of_sweep,
        text(a.write), Option::in_output},
@@ -385,18 +390,18 @@ std::vector<Option> options_into(Arguments& a) {
        "the order",
        of_sweeps, text(a.sweep.sort), Option::in_output},
       {"pass", "KIND",
-       "Choose when the sweep passes and exits with code 0. With 'all', every design must meet the requirements under 'expect:'. With 'any', one "
-       "design is enough. The default is 'all' for a sweep that is defined in a file, and 'any' if you use only --vary",
+       "Choose whether all designs must pass or just one. With 'all', every design must meet the requirements under 'expect:'. With 'any', one "
+       "design is enough. The default is 'all' if the scenario has a 'sweep:' section, and 'any' otherwise",
        of_sweeps | of_submit, choice(a.sweep.pass, "all any")},
       {"enforce", "",
-       "Enforce all checks, not just the requirements under 'expect:'. The command then also exits with code 4 if a design cannot work (for "
-       "example, because it is too small) or if the product does not support it. The JUnit report uses the same checks",
+       "Fail with exit code 4 if a design is not viable, for example if it is undersized or the product does not support it. By default, only the "
+       "requirements under 'expect:' affect the exit code. With this option, such a design also appears as a failure in the JUnit report",
        of_run | of_sweeps | of_submit, flag(a.enforce)},
       {"resume", "", "Resume an earlier sweep from its journal (the record of its progress)", of_sweep, flag(a.sweep.resume)},
       {"keep-journal", "", "Keep the journal (the record of the sweep's progress) after the result is written", of_sweep, flag(a.sweep.keep_journal)},
       {"years", "N", "How many years to simulate in each run", of_simulating | of_space, setting(a.settings, "simulation.years"), Option::in_method},
-      {"replications", "R", "The number of independent simulation runs. This option has nothing to do with data replication",
-       of_simulating | of_space, setting(a.settings, "simulation.replications"), Option::in_method},
+      {"replications", "R", "The number of independent simulation runs. This is not the replication factor", of_simulating | of_space,
+       setting(a.settings, "simulation.replications"), Option::in_method},
       {"seed", "S", "The random seed, a whole number. The same seed gives the same result", of_answering | of_compare | of_incident | of_space,
        setting(a.settings, "simulation.seed"), Option::in_method},
       {"seed", "S", "The random seed, a whole number. The same seed gives the same result", of_fuzz, whole<std::uint64_t>(a.first_seed, 0, 1'000'000'000'000'000)},
@@ -404,45 +409,47 @@ std::vector<Option> options_into(Arguments& a) {
        "Choose 'sleep' (default) to let the simulation skip idle periods, or 'full' to simulate every message. Both give the same result",
        of_simulating | of_space, setting(a.settings, "simulation.fidelity", "sleep full"), Option::in_method},
       {"jobs,j", "N", "Use N threads (default: one per processor). This does not change the result", all_commands, whole(a.jobs, 1, 1024), Option::in_general},
-      {"profile", "NAME", "Test only this product profile. By default, nines tests all profiles, as well as random combinations of their rules",
-       of_fuzz, text(a.profile, "@profiles")},
+      {"profile", "NAME",
+       "Test only this product profile. By default, nines tests all profiles, as well as random combinations of their Raft settings", of_fuzz,
+       text(a.profile, "@profiles")},
       {"max-time", "TIME",
-       "Stop after this time, such as 60s. Up to this limit, nines keeps simulating until every requirement under 'expect:' clearly passes or "
-       "fails. In a batch, the limit applies to each scenario",
+       "The wall-clock time limit, such as 60s. Within this limit, the simulation continues until every requirement under 'expect:' has passed or "
+       "failed with statistical significance. If you pass several scenarios, the limit applies to each one",
        of_answering | of_compare | of_space, duration(a.max_time, 1ns, century, "a duration such as 60s or 10min"), Option::in_method},
       {"relative-error", "SHARE",
-       "Simulate until the downtime estimate reaches this relative precision. For example, 5% means a confidence interval of plus or minus 5% of "
-       "the estimated downtime",
+       "Simulate until the downtime estimate reaches this relative precision. For example, 5% means a confidence interval of plus or minus 5% of the "
+       "estimated downtime",
        of_run, share(a.relative_error, 0.001, 1, "a share from 0.1% to 100%, for example 5%"), Option::recorded | Option::in_method},
       {"slo", "SHARE",
        "The SLO that determines the error budget, such as 99.95%. The default is the scenario's availability target ('uptime.all'), or 99.9% if the "
        "scenario sets no target",
        of_run, share(a.level, above_0, below_1, "a share of time between 0 and 100 %, for example 99.95%"), Option::recorded | Option::in_output},
       {"uptime", "SHARE",
-       "The availability to assume, such as 99.95%. nines adds the expected cost of the resulting downtime to the bill. The scenario must set "
+       "The assumed availability, such as 99.95%. The bill then includes the expected cost of downtime. The scenario must set "
        "'operations.downtimeCost'",
        of_cost, share(a.uptime, 0, 1, "a share of time, for example 99.95%")},
       {"currency", "CODE", "Print costs in this currency, such as EUR", of_answering | of_compare | of_cost | of_space, currency(a.settings), Option::in_output},
-      {"as-of", "DATE", "Check the age of the prices as of this date (default: today). nines warns if a price is more than six months old", of_cost,
-       parsed(a.as_of, cost::read_date, "a day such as 2026-07-20")},
-      {"only-replication", "K", "Simulate only run K. Runs are numbered from 0. Use this option to reproduce a failed run", of_run,
-       whole<std::uint64_t>(a.only_replication, 0, 1'000'000'000'000), Option::recorded | Option::in_method},
+      {"as-of", "DATE", "The reference date for detecting outdated prices (default: today). nines warns if a price is more than six months old",
+       of_cost, parsed(a.as_of, cost::read_date, "a day such as 2026-07-20")},
+      {"only-replication", "K", "Simulate only run K. Runs are numbered from 0. Use this option to reproduce a run that stopped with an error",
+       of_run, whole<std::uint64_t>(a.only_replication, 0, 1'000'000'000'000), Option::recorded | Option::in_method},
       {"elements", "N",
-       "The number of monitored elements, such as nodes, including those that never failed. If the log does not name any elements, the default is 1",
+       "How many nodes (or brokers, zones and so on) the log covers, including those that never failed. You can omit this option if the log covers "
+       "just one system",
        of_fit, whole<std::uint64_t>(a.fit.elements, 1, 1'000'000'000)},
       {"window", "TIME",
        "How much time your incident log covers, such as 3years. You can omit this option if the log is the result of a Prometheus query",
        of_fit | of_run, duration(a.fit.window, 1ns, century, "a duration such as 3years or 90days"), Option::in_logs},
       {"scope", "KIND",
-       "The kind of element that the logged failures affect: 'broker', 'node', 'rack', 'zone', 'region' or 'cluster'. The default is 'node', or "
-       "'cluster' if the log records outages of a whole system",
+       "The failure domain of the logged incidents: 'broker', 'node', 'rack', 'zone', 'region' or 'cluster'. The default is 'node', or 'cluster' if "
+       "the log records outages of a whole system",
        of_fit, text(a.fit.scope, "broker node rack zone region cluster")},
       {"effect", "KIND",
        "The effect of each logged failure. The default is 'stop', which means that the affected brokers crash and restart with their data intact",
        of_fit, text(a.fit.effect, "stop planned-stop pause cut cut-out cut-one-way cut-clients replace corrupt hung-disk export-stop")},
-      {"column", "WHAT=NAME",
-       "Tell nines which column of your log holds a field. WHAT is the field ('start', 'end', 'duration', 'element' or 'cause'), and NAME is the "
-       "column's name. You can repeat this option",
+      {"column", "FIELD=COLUMN",
+       "Map a column of your log to a field that nines expects. For example, 'start=opened' reads the start time from your column 'opened'. The "
+       "fields are 'start', 'end', 'duration', 'element' and 'cause'. You can repeat this option",
        of_fit | of_run, columns(a.fit.columns), Option::in_logs},
       {"dates", "KIND",
        "How to read dates such as 03/04/2025: 'day-first', 'month-first' or 'year-first'. If the times in the log are plain numbers, give their "
@@ -451,7 +458,8 @@ std::vector<Option> options_into(Arguments& a) {
        choice(a.fit.columns.dates, "day-first month-first year-first day-numbers milliseconds seconds minutes hours days"), Option::in_logs},
       {"decimal", "MARK", "The decimal separator: 'point' or 'comma'. Use this option if the log has ambiguous numbers such as 1.250",
        of_fit | of_run | of_incident, choice(a.fit.columns.decimal, "point comma"), Option::in_logs},
-      {"duration-unit", "UNIT", "The unit of durations such as 90 or 1:30 (default: the unit in the column's name)", of_fit | of_run | of_incident,
+      {"duration-unit", "UNIT",
+       "The unit to assume for durations that have none, such as 'min'. By default, nines infers the unit from the column name", of_fit | of_run | of_incident,
        text(
            a.fit.columns.duration_unit, [](std::string_view unit) { return seconds_of(unit).has_value(); }, "a unit such as ms, s, min, h or days"),
        Option::in_logs},
@@ -459,7 +467,7 @@ std::vector<Option> options_into(Arguments& a) {
        choice(a.fit.columns.gaps, "unknown down up"), Option::in_logs},
       {"update", "",
        "Start from the failure rates in a catalogue (see --catalog) and adjust them to your log. By default, nines estimates the rates from the log "
-       "alone. Use this option if the log contains few failures",
+       "alone. Use --update if the log has too few failures for a reliable estimate",
        of_fit, flag(a.fit.update)},
       {"catalog", "NAME", "The catalogue of failure rates to use with --update. Give a name or a file (default: 'public-cloud')", of_fit, text(a.fit.catalog)},
       {"open-until", "TIME", "If an outage in the log has no end time, assume that it ended at this time, such as 2025-12-31", of_fit | of_run,
@@ -474,9 +482,9 @@ std::vector<Option> options_into(Arguments& a) {
        of_import, texts(a.import_options.values)},
       {"chart-version", "VERSION",
        "The version of Camunda or of its Helm chart (default: the version in the imported files). If the files do not specify a version, nines "
-       "infers it from their settings. The result is usually 8.9 or 8.7",
+       "infers it from the setting names",
        of_import, text(a.import_options.settings.chart_version, "8.5 8.6 8.7 8.8 8.9 8.10")},
-      {"profile", "NAME", "Choose 'kafka-kraft-4' to import only Kafka's controllers. By default, nines detects the product from the imported files", of_import,
+      {"profile", "NAME", "The product to import (default: detected from the files). For Kafka, 'kafka-kraft-4' imports only the KRaft controllers", of_import,
        text(
            a.import_options.settings.profile,
            [](std::string_view name) { return name == kafka_partitions_profile || name == kafka_controllers_profile; },
@@ -490,11 +498,11 @@ std::vector<Option> options_into(Arguments& a) {
       {"machine", "TYPE", "The machine type of the nodes, such as m6i.xlarge", of_import,
        text(a.import_options.settings.machine, is_place_name, "a machine type such as m6i.xlarge")},
       {"region", "NAME,...",
-       "The region or city in which the cluster runs, such as 'eu-central-1' or 'frankfurt'. For several regions, give one name for each", of_import,
+       "The region or city in which the cluster runs, such as 'eu-central-1' or 'frankfurt'. Separate several regions with commas", of_import,
        region_names(a.import_options.settings.regions)},
       {"load", "RATE",
-       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. A plain rate such as 200/s counts process instances for Camunda and log entries "
-       "for other products",
+       "The load, such as 200/s, 20k/day, 5M/year or '100 tasks/s'. For Camunda, 200/s means 200 process instances per second. For other products, "
+       "it means 200 log entries per second",
        of_import, stated_load(a.import_options.load, 1'000'000)},
       {"tasks", "N", "The number of tasks per process instance (default: 1)", of_import,
        count(a.import_options.tasks, 0, 10'000, "a number from 0 to 10,000")},
@@ -502,38 +510,40 @@ std::vector<Option> options_into(Arguments& a) {
        text(a.base, is_revision, "a revision of git such as origin/main; it cannot begin with '-'"), Option::recorded},
       {"gate", "", "Exit with code 5 if the second scenario is worse than the first", of_compare, flag(a.gate), Option::recorded},
       {"policy", "NAME",
-       "Choose 'safety' to make the command fail only if the second scenario is less safe than the first. nines reports cost changes, but they do "
-       "not make the command fail",
+       "The policy that decides which regressions fail the check. The 'safety' policy fails only if the change increases the risk of data loss, "
+       "downtime or overload. Cost changes are reported, but never cause a failure",
        of_compare, gate_policy(a.gates, a.gate), Option::recorded},
       {"in-place", "",
        "Also check that you can safely migrate a running cluster from the first scenario to the second. This check always runs if you combine "
        "--policy with --base",
        of_compare, flag(a.gates.is_in_place), Option::recorded},
       {"confirm", "STEP,...",
-       "Confirm that you have prepared for a risky step that nines would otherwise reject, such as 'fewer-brokers'. If nines cannot assess a "
-       "change, review it yourself and confirm it with 'change:NAME', as shown in the output. You can repeat this option",
+       "Allow a risky migration step, such as 'fewer-brokers', once you have prepared for it. If nines cannot assess a change, it reports the change "
+       "with an ID. To accept the change after you have reviewed it, pass '--confirm change:ID'. You can repeat this option",
        of_compare, confirmed_steps(a.gates), Option::recorded},
       {"fail-on", "METRIC,...",
-       "Choose what to check. Each item is a metric, a pattern such as 'capability.*.uptime', or one of the checks 'load', 'spot', 'disks', 'alarms' "
-       "and 'expect'. With --gate, only these items are checked, and the default tolerances do not apply. With --policy, the items are added to the "
-       "policy's own checks. Add 'not-judged' to also fail on any change that nines cannot assess",
+       "Choose what to check. List metric names, or patterns such as 'capability.*.uptime'. You can also list the built-in checks 'load', 'spot', "
+       "'disks', 'alarms' and 'expect'. With --gate, nines checks only the items in this list. Any regression in them fails the check, unless it is "
+       "within --tolerance. With --policy, nines checks your list in addition to the policy. Add 'not-judged' to also fail on any change that nines "
+       "cannot assess",
        of_compare, gated_metrics(a.gates), Option::recorded},
       {"tolerance", "METRIC=AMOUNT",
        "Allow a metric to become worse by this amount, such as 'cost.month=5%' or 'failover.p99=500ms'. You can repeat this option", of_compare,
        tolerances(a.gates.tolerances), Option::recorded},
-      {"enforce", "", "Exit with code 7 if nines cannot assess a change that may matter. To accept such a change, name it with --confirm", of_compare,
-       flag(a.enforce), Option::recorded},
-      {"all-changes", "", "Treat every unrecognised change as a possible risk, even if it is unrelated to data, quorum or capacity", of_compare,
-       flag(a.gates.counts_all_changes), Option::recorded},
-      {"strict", "", "Exit with code 7 if a difference between the scenarios is statistically uncertain, or if a metric cannot be compared",
-       of_compare, flag(a.gates.strict), Option::recorded},
+      {"enforce", "",
+       "Exit with code 7 if nines cannot assess a change that could affect data, quorum or capacity. Use --confirm to accept such a change",
+       of_compare, flag(a.enforce), Option::recorded},
+      {"all-changes", "", "Flag every change that nines cannot assess. By default, it flags only changes that could affect data, quorum or capacity",
+       of_compare, flag(a.gates.counts_all_changes), Option::recorded},
+      {"strict", "", "Exit with code 7 if the comparison is statistically inconclusive, or if a metric cannot be compared", of_compare,
+       flag(a.gates.strict), Option::recorded},
       {"full", "", "Print every row of the table, followed by all details", of_sweeps, flag(a.full), Option::in_output},
-      {"full", "", "Also print all figures, with their confidence intervals and how they were calculated", of_showing & ~of_sweeps, flag(a.full), Option::in_output},
-      {"full", "", "Also list the other scenarios, the sweeps and all catalogues", bit(Command::list), flag(a.full), Option::in_output},
+      {"full", "", "Also print every metric with its confidence interval and calculation method", of_showing & ~of_sweeps, flag(a.full), Option::in_output},
+      {"full", "", "List all built-in scenarios, sweeps and catalogues", bit(Command::list), flag(a.full), Option::in_output},
       {"full", "", "Describe all commands and the exit codes", bit(Command::help), flag(a.full), Option::in_output},
       {"section", "NAME", "Also print the table with this name, such as 'load' or 'cost'. You can repeat this option", of_showing, texts(a.sections), Option::in_output},
       {"explain", "", "Print every value in the scenario, and where it comes from", bit(Command::validate), flag(a.explain), Option::in_output},
-      {"verbose", "", "Log which method was chosen and why, and how long each step took", all_commands, flag(a.verbose), Option::in_general},
+      {"verbose", "", "Log how long each step takes, and why each result was simulated or computed analytically", all_commands, flag(a.verbose), Option::in_general},
       {"quiet,q", "", "Do not print progress or warnings", all_commands, flag(a.quiet), Option::in_general},
       {"help,h", "", "Print this help", all_commands, flag(a.help), Option::in_general},
   };

@@ -157,7 +157,7 @@ OptionValue columns(IncidentColumns& out) {
     if (what == "cause") out.cause.push_back(name);
     return !name.empty() && has_word("start end duration element cause", what);
   };
-  return {.read = read, .expected = "WHAT=NAME, for example start=begun (WHAT is start, end, duration, element or cause)", .may_repeat = true};
+  return {.read = read, .expected = "FIELD=COLUMN, for example start=begun (FIELD is start, end, duration, element or cause)", .may_repeat = true};
 }
 
 OptionValue request_columns(IncidentColumns& out) {
@@ -167,7 +167,7 @@ OptionValue request_columns(IncidentColumns& out) {
       if (text.starts_with(own)) return of_outages(other + text.substr(text.find('=')));
     return false;
   };
-  return {.read = read, .expected = "WHAT=NAME, for example sent=begun (WHAT is sent, latency, end, result or client)", .may_repeat = true};
+  return {.read = read, .expected = "FIELD=COLUMN, for example sent=begun (FIELD is sent, latency, end, result or client)", .may_repeat = true};
 }
 
 OptionValue gated_metrics(GateRules& out) {

@@ -38,7 +38,7 @@ std::string input_value(const Ranking::Decider& decider, double value) {
 std::vector<std::string> ranking_sentences(const RankedPair& pair) {
   const Ranking& ranking = pair.ranking;
   std::vector<std::string> sentences{
-      fmt::format("The ranking by downtime is {}. When the failure rates are varied, the design '{}' has less downtime than '{}' in {}.",
+      fmt::format("The ranking by downtime is {}. In a sensitivity analysis, the design '{}' has less downtime than '{}' in {}.",
                   ranking.verdict() == Ranking::Verdict::open ? "uncertain" : verdict_word(ranking), analysis::plain(pair.winner),
                   analysis::plain(pair.loser), draws_said(ranking))};
   if (!ranking.decider) return sentences;
@@ -65,8 +65,8 @@ std::string ranking_suffix(const Ranking& ranking) {
 }
 
 std::string gain_certainty_said(const Ranking& ranking) {
-  if (ranking.verdict() != Ranking::Verdict::open) return "When the failure rates are varied, the change still helps in " + draws_said(ranking);
-  return "The benefit is uncertain. When the failure rates are varied, the change helps in only " + draws_said(ranking) +
+  if (ranking.verdict() != Ranking::Verdict::open) return "In a sensitivity analysis, the change helps in " + draws_said(ranking);
+  return "The benefit is uncertain. In a sensitivity analysis, the change helps in only " + draws_said(ranking) +
          (ranking.decider ? ". The result depends mainly on " + input_said(*ranking.decider) : "");
 }
 

@@ -46,8 +46,8 @@ void add_site(analysis::Subject::Cluster& cluster, const world::Options& world, 
 analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Options& world, std::size_t index) {
   const Product& product = product_of(cluster);
   const std::string key = product.in_sync ? "'inSync.writeback: 0'" : "'raft.flushDelay: 0'";
-  const Wording remedy =
-      product.sync_setting.empty() ? as_hint("write " + key) : product.sync_setting + as_hint(". To simulate that, write " + key + " in the scenario");
+  const Wording remedy = product.sync_setting.empty() ? as_hint("write " + key)
+                                                      : product.sync_setting + as_hint(". To simulate this setting, add " + key + " to the scenario");
   analysis::UnsyncedWrites risk{.seconds = seconds(product.in_sync ? product.in_sync->rules.writeback : cluster.profile.flush.delay),
                                 .remedy = remedy.text,
                                 .needs_all = product.in_sync.has_value(),

@@ -105,8 +105,8 @@ TEST(Differences, AreThoseOfThePrintedFigures) {
   EXPECT_EQ(all[board::downtime_column].is_better, true);
   EXPECT_EQ(all[board::throughput_column].words, "the same");
   EXPECT_EQ(board::trade_said(one, three),
-            "It costs " + money_said(285, "USD") + " more. It survives a zone failure and saves 31 min of downtime a year.");
-  EXPECT_THAT(board::trade_said(three, one), HasSubstr(" less. It does not survive a zone failure and adds 31 min of downtime a year."));
+            "It costs " + money_said(285, "USD") + " more. It survives a zone outage and saves 31 min of downtime a year.");
+  EXPECT_THAT(board::trade_said(three, one), HasSubstr(" less. It does not survive a zone outage and adds 31 min of downtime a year."));
 }
 
 TEST(Differences, CallNoFigureBetterThatCannotBeToldApart) {
@@ -116,14 +116,14 @@ TEST(Differences, CallNoFigureBetterThatCannotBeToldApart) {
   EXPECT_EQ(all[board::cost_column].words, "");
   EXPECT_EQ(all[board::downtime_column].words, "about the same");
   EXPECT_EQ(all[board::downtime_column].is_better, std::nullopt);
-  EXPECT_EQ(board::trade_said(one, other), "It has 50 % more capacity. Its downtime is about the same.");
+  EXPECT_EQ(board::trade_said(one, other), "It has 50 % more throughput. Its downtime is about the same.");
 }
 
 TEST(Differences, DoNotComparePutsWithProcessInstances) {
   board::Design one = Sample{.name = "one", .throughput = 200}.design();
   board::Design other = Sample{.name = "other", .throughput = 20000}.design();
   one.commands = other.commands = "process instances";
-  EXPECT_THAT(board::trade_said(one, other), HasSubstr("It has 100 times the capacity."));
+  EXPECT_THAT(board::trade_said(one, other), HasSubstr("It has 100 times the throughput."));
   other.commands = "puts";
   EXPECT_THAT(board::trade_said(one, other), testing::Not(HasSubstr("load")));
   EXPECT_EQ(board::differences_of(one, other)[board::throughput_column].is_better, std::nullopt);
@@ -134,7 +134,7 @@ TEST(Differences, CompareMessagesOfDifferentSizesByTheirBytes) {
   board::Design large = Sample{.name = "large", .throughput = 300}.design();
   small.command_bytes = 1000;
   large.command_bytes = 10000;
-  EXPECT_THAT(board::trade_said(small, large), HasSubstr("It has 50 % more capacity."));
+  EXPECT_THAT(board::trade_said(small, large), HasSubstr("It has 50 % more throughput."));
   EXPECT_EQ(board::differences_of(small, large)[board::throughput_column].is_better, true);
 }
 
@@ -158,7 +158,7 @@ TEST(Board, NamesTwoDesignsIfTheCheapestIsFragile) {
             "'three', which costs 285 USD more per month.");
   // The differences are those of the printed figures: 794 - 509 and 94 - 63.
   EXPECT_EQ(board::step_said(board.rows[1]),
-            "Compared with 'one', 'three' costs 285 USD more per month. It survives a zone failure and saves 31 min of downtime a year.");
+            "The design 'three' costs 285 USD more per month than 'one'. It survives a zone outage and saves 31 min of downtime a year.");
   EXPECT_EQ(board.rows[2].step.value().from, "three");
 }
 
@@ -173,7 +173,7 @@ TEST(Board, AStepNamesWhatGetsWorseAndNoGainWithinTheUncertainty) {
   const auto effect = [](const Sample& dearer) { return board_of({{.name = "base", .error = 10}, dearer}).rows[1].step.value().effect; };
   EXPECT_EQ(effect({.name = "noisy", .cost = 200, .minutes = 45, .error = 10}), "It brings no measurable improvement.");
   EXPECT_EQ(effect({.name = "slow", .cost = 200, .minutes = 30, .throughput = 150}),
-            "It saves 30 min of downtime a year. However, it has 25 % less capacity.");
+            "It saves 30 min of downtime a year. However, it has 25 % less throughput.");
 }
 
 TEST(Board, AtOnePriceNamesTheLeastDowntimeAndItsTies) {
@@ -189,7 +189,7 @@ TEST(Board, GivesTheSystemicPartOnceOrInEachRow) {
   EXPECT_EQ(alike.columns.size(), board::usual_columns);
   EXPECT_THAT(
       alike.notes.front(),
-      HasSubstr("bugs cause 20 min of each design's yearly downtime. The table does not count the quorum losses that they cause (0.8 per year)"));
+      HasSubstr("bugs cause 20 min of each design's yearly downtime. They also cause 0.8 quorum losses per year, which the table does not count"));
   const Board unlike = board_of({{"a"}, {.name = "b", .cost = 200, .systemic = 5}});
   ASSERT_EQ(unlike.columns.back().metric, named::downtime_systemic);
   EXPECT_EQ(unlike.rows[1].cells.back().text, "5");

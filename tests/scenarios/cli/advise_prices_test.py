@@ -63,7 +63,7 @@ class Prices(unittest.TestCase):
 
     def test_the_price_of_another_platform_is_explained(self):
         answer = self.nines("advise --profile etcd-3.6 --region us-east-1 --load 100/s --platform kubernetes,vm")
-        self.assertIn("On Kubernetes, you pay 73 USD more for Kubernetes", answer)
+        self.assertIn("On Kubernetes, you pay 73 USD more for the control plane", answer)
 
     def test_a_design_whose_storage_was_not_checked_does_not_win(self):
         self.nines(f"advise {SMALL}")

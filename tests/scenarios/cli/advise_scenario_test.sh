@@ -94,7 +94,7 @@ set -- advise --region eu-central-1 --load 120/s --machine m6g.large --only regi
 expect 0 "three zones" "$NINES" "$@"
 named=$(($(price) - $(sed -n 's/.*One zone? *Saves \([0-9]*\) USD.*/\1/p' out | sort -u)))
 tr -s ' \n' ' ' <out >line
-says line "To choose it, add --zones 1."
+says line "To choose that design, add --zones 1."
 expect 0 "one zone" "$NINES" "$@" --zones 1
 [ $((($(price) - named) / 2)) = 0 ] || fail "one zone was said to cost $named"
 

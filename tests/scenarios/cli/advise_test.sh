@@ -45,7 +45,7 @@ tail -n +12 advice.yaml | grep -v -e cost.month -e checksum >first && tail -n +1
 cmp -s first second || fail "another choice from the file"
 expect 4 "nothing for this budget" "$NINES" advise --from designs.h5 --budget 500 --write poor.yaml
 says out "No design meets all of your requirements"
-says out "More money"
+says out "Higher budget"
 says poor.yaml "# ATTENTION: The budget is too small"
 expect 2 "another load" "$NINES" advise --from designs.h5 --load 300/s
 says err "--load changes the designs themselves"

@@ -26,7 +26,7 @@ asks() {
 for columns in 80 140; do
   for file in sized imported; do
     asks $columns "How many nines?" 'Availability +99\.[0-9]+ %' run $file.yaml --method exact
-    for pattern in 'tolerates [0-9n]' 'Quorum loss +[0-9]' 'zone fails, the cluster (stops|sustains [0-9.]+ instances/s)' 'Cost .*[0-9] USD a month'; do
+    for pattern in 'tolerates [0-9n]' 'Quorum loss +[0-9]' 'one zone can stop the cluster|zone fails, the cluster sustains [0-9.]+ instances/s' 'Cost .*[0-9] USD a month'; do
       grep . out | head -n 12 | tr -s ' \n' ' ' | grep -qE "$pattern" || fail "$file: '$pattern' is not in the first twelve lines of $columns columns"
     done
     asks $columns "What is the weakest point?" '^ +Weak point +the cluster stops ' explain $file.yaml

@@ -45,7 +45,7 @@ class FirstScreen(unittest.TestCase):
                 self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
                 self.assertLessEqual({"Verdict", "Cost", "Availability", "Requests", "Throughput", "Data loss", "Failure"}, set(labels(text)), text)
                 self.assertEqual(labels(text).count("Assumed"), 1, text)
-                self.assertRegex(" ".join(text.split()), r"on-call staff")
+                self.assertRegex(" ".join(text.split()), r"operators are on call")
         self.assertGreaterEqual(checked, 50 if WHOLE else len(names) - 2)  # A scenario with several clusters is left out.
 
     def test_verdict_and_cost_come_first_and_full_has_the_rest(self):

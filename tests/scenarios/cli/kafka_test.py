@@ -119,7 +119,7 @@ class Kafka(unittest.TestCase):
             film = pathlib.Path(folder, "film.html")
             told = nines("incident", "kafka-three-zones", "--fault", "stop", "--on", "broker-0", "--for", "1min", "--full", "-o", str(film)).stdout
             self.assertIn("0 rejected, 0 failed, 0 timed out", told)
-            self.assertIn("6 replicas leave the ISR", told)
+            self.assertIn("6 replicas drop out of the ISR", told)
             self.assertIn("in-sync set", film.read_text())
 
     def test_the_gate_fails_settings_that_risk_records(self):

@@ -4,13 +4,13 @@
 says_in_a_line() { tr -s ' \n' '  ' <out >joined && says joined "$1"; }
 
 expect 0 "an open ranking" "$NINES" compare camunda-three-zones camunda-two-regions-failover --method exact
-says_in_a_line "The ranking by downtime is uncertain. When the failure rates are varied, the design '3 zones' has less downtime than"
+says_in_a_line "The ranking by downtime is uncertain. In a sensitivity analysis, the design '3 zones' has less downtime than"
 says_in_a_line "The ranking depends on the rate of region outages"
 expect 0 "a certain ranking" "$NINES" compare camunda-single-node camunda-three-zones --replications 200 --full
-says_in_a_line "The ranking by downtime is certain. When the failure rates are varied, the design 'camunda-three-zones' has less downtime than"
+says_in_a_line "The ranking by downtime is certain. In a sensitivity analysis, the design 'camunda-three-zones' has less downtime than"
 
 expect 0 "explain" "$NINES" explain camunda-single-zone
-says_in_a_line "% of the downtime comes from faults whose rate or duration is assumed, not measured. The largest part comes from major operator errors"
+says_in_a_line "% of the downtime comes from faults whose rate or duration is assumed, not measured. Among these faults, major operator errors cause the most downtime"
 says_in_a_line "still helps if the assumed failure rates are varied"
 expect 0 "all of explain" "$NINES" explain camunda-single-zone --full
 says_in_a_line "Clients the figures are for clients inside the region"

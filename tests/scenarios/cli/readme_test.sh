@@ -97,7 +97,7 @@ cmp -s folder/mine.yaml mine.yaml || fail "a page changes mine.yaml"
 ! ls folder | grep '\.bak$' || fail "a page replaces a file of another page"
 
 # The README says what its precision refers to, and the index lists all pages.
-says "$readme" "under the same injected faults"
+says "$readme" "injected the same faults"
 for page in $pages "$guide/format.md"; do
   [ "$page" = "$guide/README.md" ] || says "$guide/README.md" "(${page#"$guide"/})"
 done

@@ -158,7 +158,7 @@ class Choices(Commands):
     def test_an_advice_weighs_the_losses_of_its_options(self):
         said = self.nines(f"advise {ADVICES[0]} --section options -o a.h5")
         self.assertRegex(" ".join(said.split()),
-                         r"Compared with '3 zones', '5 replicas' costs \S+ \w+ more per month\. It loses quorum less often \(every \d+ years instead of")
+                         r"'5 replicas' costs \S+ \w+ more per month than '3 zones'\. It loses quorum less often \(every \d+ years instead of")
         self.assertRegex(said, r"(?m)^ +Verdict +✓ met +✗ not met +✓ met")
         self.assertRegex(said, r"(?m)^ +Tolerates +1 failed member .* 2 failed members")
         cards = [one["scorecard"] for one in json.loads(self.nines("report a.h5 --format json --scorecard"))["designs"]]

@@ -66,7 +66,7 @@ class ShortNames(InFolder):
         self.assertEqual(self.members("consul-redundancy-zones", "members=5"), (8, 5, 3))
         name = "consul-redundancy-zones" if WHOLE else self.file(FIVE.replace("replication: 5", "replication: 3, learners: 2"))
         self.assertRegex(self.nines("sweep", name, "--vary", "members=3,5").stdout,
-                         r"(?ms)^Compared with .*'5 \w+' .*\stolerates\s2\sfailed\s(servers|members)")
+                         r"(?ms)^The design '5 \w+' .*\stolerates\s2\sfailed\s(servers|members)")
 
     def test_brokers_count_the_learners_and_warn_of_lost_ones(self) -> None:
         self.assertEqual(self.members("consul-redundancy-zones", "brokers=5"), (5, 3, 2))

@@ -187,8 +187,8 @@ TEST_F(DefaultChecks, EachRowOfTheTableIsOneLineOf80Columns) {
   analysis::Book book;
   put_verdict(gate(base, head, {}), base, head, book);
   analysis::AnswerTable table = book.answer.table;
-  EXPECT_THAT(table.notes, Contains("The row 'Capabilities (2 of 2)' covers starting process instances and completing jobs. "
-                                    "It shows only the values for starting process instances."));
+  EXPECT_THAT(table.notes, Contains("The 'Capabilities' check fails for starting process instances and completing jobs. "
+                                    "The table shows the values for starting process instances."));
   table.notes.clear();
   EXPECT_EQ(text(table, 80), text(table, 200));
 }

@@ -34,7 +34,7 @@ TEST(IncidentStarts, ARestartGrowsWithStateAndLog) {
   EXPECT_NEAR(outage_s(both), 10 + 32 + 38 + 3, 4);
   EXPECT_NEAR(outage_s(restarted("10MiB", 280s)), 10 + 38 + 3, 4);
   EXPECT_NEAR(outage_s(restarted("7GiB", 310s)), 10 + 32 + 1 + 3, 4);
-  EXPECT_EQ(longest_start_words(both), "70 s and begins at 4:50. This includes 32 s to load the state and 38 s to replay the log");
+  EXPECT_EQ(longest_start_words(both), "70 s, starting at 4:50. This time includes 32 s to load the state and 38 s to replay the log");
   EXPECT_THAT(start_lines(both), testing::ElementsAre(HasSubstr("after the stop of cluster")));
 }
 
