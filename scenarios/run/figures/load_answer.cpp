@@ -86,9 +86,9 @@ void add_band(const Cluster& cluster, double on_fastest, Metric& metric) {
 }
 
 // A leader with fewer followers sends less. That is no capacity to plan with, because the cluster cannot sustain it when they return.
-void limit_to_healthy(const Metric& healthy, Metric& after_loss) {
+void limit_to_healthy(const Metric& healthy, const std::string& what_is_lost, Metric& after_loss) {
   if (!healthy.value || !after_loss.value || *after_loss.value <= *healthy.value) return;
-  const std::string method = "as without the loss, although fewer replicas would allow more: " + healthy.method;
+  const std::string method = "as without the loss, although fewer replicas would allow more: " + healthy.method + what_is_lost;
   const std::string name = after_loss.name;
   after_loss = healthy;
   after_loss.name = name;
@@ -123,9 +123,10 @@ Metrics solve(const Scenario& scenario, const world::Options& world, std::size_t
     const workload::Loss loss = worst(deployment);
     const std::string tried =
         loss.looked_at < loss.of ? ", the worst in a sample of " + std::to_string(loss.looked_at) + " out of " + std::to_string(loss.of) : std::string();
-    out.push_back(throughput(at + name, loss.left, deployment, "; " + which(loss) + " lost" + tried));
+    const std::string what_is_lost = "; " + which(loss) + " lost" + tried;
+    out.push_back(throughput(at + name, loss.left, deployment, what_is_lost));
     add_band(cluster, fastest ? worst(*fastest).left.per_s : 0, out.back());
-    limit_to_healthy(out.front(), out.back());
+    limit_to_healthy(out.front(), what_is_lost, out.back());
     if (const std::size_t all = deployment.partitions.size(); loss.stopped > 0 && loss.stopped < all)
       out.back().detail = stopped_words(loss.stopped, all, product_of(cluster).words, default_load(cluster).routing);
   };
