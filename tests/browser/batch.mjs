@@ -10,7 +10,7 @@ for (const look of [{width: 1280}, {width: 380, theme: 'dark'}]) {
   await shows(page, '#losses td', /^\d+ % for \d+ s$/);
   await check_keyboard(page);
   await page.locator('#details summary').first().click();
-  await shows(page, '#details li', /^Availability.*at low failure rates/);
+  await shows(page, '#details li', /^Availability.*depending on the failure rates/);
   await check_layout(page);
   await check_accessibility(page);
   await page.getByRole('button', {name: 'Cost'}).click();

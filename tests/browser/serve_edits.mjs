@@ -21,7 +21,7 @@ const first = await tiles(page);
 await done(field('Backups').selectOption('1h'));
 await shows(page, '.losses .was.good', /^was all, no backup$/);
 await has_loss(/^region destroyed .* up to 6\d min$/);
-await shows(page, '.pinning', /loses at most 6\d min of data if a region is destroyed/);
+await shows(page, '.pinning', /loses up to 6\d min of data if a region is destroyed \(instead of all of it\)/);
 await field('Backups').selectOption('none');
 await done(set('Zones in each', '1'));
 await shows(page, '#design .losses tr:has(.was.bad)', /^zone.*all for [\d.]+ h.*was \d+ % for [\d.]+ s/);

@@ -50,7 +50,7 @@ std::string remark_on(const Design& design, Question::Kind kind) {
   const DesignVerdict& verdict = design.verdict;
   const bool is_list = kind == Question::Kind::list;
   if (design.has_error) return "✗ error";
-  if (design.lacks_only_layout) return "meets your requirements, but uses fewer than the recommended 3 zones";
+  if (design.lacks_only_layout) return "meets your requirements, but we recommend 3 zones";
   if (const std::string objection = objection_to(design); !objection.empty())
     return (design.is_ruled_out() ? "✗ " : "? ") + objection;
   if (design.metrics.empty()) return "no figures";

@@ -141,8 +141,9 @@ std::vector<Option> options_into(Arguments& a) {
        yearly_growth(a.needs.growth), requirement},
       {"busiest-day", "N", "The number of process instances on the busiest day, such as 150k", of_advise,
        count(business.busiest_day, 1, 8e9, "a number of instances, such as 150k"), requirement},
-      {"busy-hours", "N", "The number of hours per day with traffic (default: 8 with --whole, otherwise 24)", of_advise, hours(business.busy_hours), requirement},
-      {"working-days", "N", "The number of days per year with traffic (default: 250 with --whole, otherwise every day)", of_advise,
+      {"busy-hours", "N", "The number of hours per day with traffic (default: 8 for a whole installation, otherwise 24)", of_advise,
+       hours(business.busy_hours), requirement},
+      {"working-days", "N", "The number of days per year with traffic (default: 250 for a whole installation, otherwise every day)", of_advise,
        count(business.working_days, 1, 366, "a number of days from 1 to 366"), requirement},
       {"tasks", "N",
        "The number of tasks per process instance (default: 1). If you are unsure, use 10. If your process calls other processes, include their "
@@ -187,7 +188,8 @@ std::vector<Option> options_into(Arguments& a) {
       {"latency", "TIME", "The maximum p99 latency of a process instance, such as 500ms. Time spent in job workers does not count", of_advise,
        duration(business.latency, 1ms, 24h, "a duration such as 500ms"), Option::recorded | Option::in_requirements},
       {"currency", "CODE",
-       "The currency for the budget and all costs, such as EUR. By default, nines uses the currency given in --budget or --downtime-cost. If neither "
+       "The currency for the budget and all costs, such as EUR. By default, nines uses the currency of the budget or of the downtime cost. If "
+       "neither "
        "specifies a currency, nines uses the currency of the price list",
        of_advise, text(business.currency, is_currency_code, "a currency such as EUR"), requirement},
       {"sites", "YAML", "Use your own data centres instead of a cloud. It is easier to describe them in a requirements file than on the command line", of_advise,
@@ -202,10 +204,8 @@ std::vector<Option> options_into(Arguments& a) {
        of_advise, disk_price(premises), shaping | Option::in_designs},
       {"uptime", "SHARE", "The required availability, such as 99.95%", of_needs,
        availability(a.needs.uptime, above_0, below_1, "a share of time below 100 %, such as 99.95%"), Option::recorded | Option::in_requirements},
-      {"promise", "SHARE",
-       "The monthly SLA, such as 99.9%. The cluster must meet this SLA in at least 19 out of 20 months. To set a target for the long-term average, "
-       "use --uptime",
-       of_advise, availability(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
+      {"promise", "SHARE", "The monthly SLA, such as 99.9%. The cluster must meet this SLA in at least 19 out of 20 months", of_advise,
+       availability(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
       {"budget", "AMOUNT", "The highest acceptable monthly cost, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
       {"downtime-cost", "AMOUNT",
        "The cost of one hour of downtime, such as 4000EUR. With this option, nines recommends the design with the lowest total annual cost, "

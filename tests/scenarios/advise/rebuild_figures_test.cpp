@@ -34,7 +34,7 @@ TEST(Rebuild, TheAdviceEndsItWithinAWorkingDayAndPricesTheAlternatives) {
   EXPECT_LE(50e6 / choice.design.partitions, most_partition_bytes_per_s);
   EXPECT_LE(rebuild_time(evaluated(advice.scenario), 0), working_day);
   EXPECT_THAT(advice.scenario, HasSubstr("rebuild.duration <= 8h"));
-  EXPECT_THAT(rebuild_line(advice).words, HasSubstr("within 8 h (the default limit) accounts for"));
+  EXPECT_THAT(rebuild_line(advice).words, HasSubstr("Meeting the default rebuild limit of 8 h adds"));
 
   const auto tiered = std::ranges::find(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind);
   ASSERT_NE(tiered, advice.alternatives.end());

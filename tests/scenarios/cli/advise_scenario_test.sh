@@ -25,7 +25,7 @@ advises() {
   shift 2
   expect "$code" "advise $file $*" "$NINES" advise "$file" --machine m6i.xlarge --only brokers=3 --only copies=3 --only zones=3 "$@"
 }
-downtime() { grep -m 1 -A 1 '^ *Availability ' out | tr -s ' \n' ' ' | sed -n 's/^ *Availability [^:]*%: \([^(]*\) of downtime a year\( ([0-9.,]* [a-z]* at low failure rates, [0-9.,]* [a-z]*\)\{0,1\}.*/\1\2/p'; }
+downtime() { grep -m 1 -A 1 '^ *Availability ' out | tr -s ' \n' ' ' | sed -n 's/^ *Availability [^:]*%: \([^(]*\) of downtime a year\( ([0-9.,]* [a-z]* to [0-9.,]* [a-z]*\)\{0,1\}.*/\1\2/p'; }
 # agrees FILE OPTION...: the file meets its expectations, with the downtime and the range of the last advice.
 agrees() {
   advised=$(downtime)

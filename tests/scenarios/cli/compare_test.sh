@@ -28,7 +28,7 @@ says out "over the years"
 
 expect 0 "three members or five" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q
 tr -s ' \n' ' ' <out >joined
-says joined "The design 'etcd-five-nodes' costs 290 USD more per month than 'etcd-three-zones'. It loses quorum less often (every 29 years instead of every 12 years). However, it has 8 % less capacity."
+says joined "The design 'etcd-five-nodes' costs 290 USD more per month than 'etcd-three-zones'. It loses quorum less often (every 29 years instead of every 12 years). However, it has 8 % less throughput."
 grep -qE "partitions|ranking|saves" out && fail "the board has a difference that does not exist, or a ranking of equal figures"
 expect 0 "three members or five, in full" "$NINES" compare etcd-three-zones etcd-five-nodes --method exact -q --full
 tr -s ' \n' ' ' <out >joined

@@ -30,12 +30,14 @@ awk 'NR == 1 { first = $1 } $1 > 0.98 * first && $1 < 1.02 * first { ++same } EN
 
 expect 0 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
 says out "availability reaches 99.99 % in"
-says out "min at low failure"
+says out "min of downtime a year ("
+unwrap
+says text "min, depending on the failure rates)"
 says out "nines explain camunda-three-zones --set cluster.state=2GiB"
 
 expect 0 "few years of what only a simulation knows" "$NINES" run small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'
 unwrap
-grep -qE "at most [0-9.]+ [a-z]+: too few outages were simulated" text || fail "the bound is missing"
+grep -qE "Too few outages were simulated to be sure, so it could be up to [0-9.]+ [a-z]+" text || fail "the bound is missing"
 says err "debug: small: method simulate"
 
 expect 0 "the log" "$NINES" explain small.yaml --verbose --set 'script=[{at: 1day, fault: stop, on: r, for: 1h}]'

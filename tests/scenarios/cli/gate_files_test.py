@@ -152,7 +152,7 @@ class Differences(Folder):
             self.gate(0, "2080.yaml", after, "--enforce")
             self.assertRegex(self.said, "As before: .* up to ")
         self.gate(7, "2110.yaml", "2080.yaml", "--enforce")
-        self.assertRegex(self.said, "may matter: new limit: .* Before: ")
+        self.assertRegex(self.said, "Needs manual review: new limit: .* Before: ")
         self.gate(0, "2110.yaml", "2080.yaml", "--enforce", *self.proposed())
 
     def test_a_secret_that_looks_like_a_flag_is_not_printed(self):

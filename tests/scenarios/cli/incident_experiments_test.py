@@ -99,7 +99,7 @@ def test_the_only_node_of_the_storage_stops_exports():
     for on in ("data-0", "secondaryStorage", "secondaryStorage/0"):
         played = Played(scenario(script(60, (10, "stop", on, 20)), one, DATA_NODES))
         near(played.backlog(30), 20 * 20 * 49, 0.15)
-        assert played.backlog(60) < 500 and played.rate("completed", 10, 30) > 17 and "Exports: stop for 20 s" in played.answer, played.answer
+        assert played.backlog(60) < 500 and played.rate("completed", 10, 30) > 17 and "Exports: the exporters stop for 20 s" in played.answer, played.answer
         assert played.lost()["monitor-in-operate"] == 20 and "start-process-instance" not in played.lost()
     three = {"components": {"secondaryStorage": {"replicas": 3, "nodePool": "data"}}}
     played = Played(scenario(script(40, (10, "stop", "data-0", 20), (20, "component-crash", "secondaryStorage/1", 15)), three, DATA_NODES))
@@ -108,7 +108,7 @@ def test_the_only_node_of_the_storage_stops_exports():
 
 def test_stops_of_exports_that_overlap_are_one():
     played = Played(scenario(script(40, (5, "export-stop", "cluster", 10), (10, "stop", "secondaryStorage", 20))))
-    assert "Exports: stop for 25 s" in played.answer, played.answer
+    assert "Exports: the exporters stop for 25 s" in played.answer, played.answer
     near(played.backlog(30), 25 * 20 * 49, 0.15)
 
 
@@ -117,7 +117,7 @@ def test_the_storage_of_one_region_stops_both():
     sized = ("--load", "10/s", "--set", "cluster.components={secondaryStorage: {replicas: 6}}")
     for on in ("secondaryStorage/eu-west-3", "secondaryStorage/0"):
         played = Played("camunda-two-regions-failover", *sized, "--set", "incidents=" + json.dumps({"x": script(30, (5, "stop", on, 20))}))
-        assert ("Exports: stop for 20 s" in played.answer) == (on != "secondaryStorage/0"), played.answer
+        assert ("Exports: the exporters stop for 20 s" in played.answer) == (on != "secondaryStorage/0"), played.answer
     lost = json.dumps({"x": script(1100, (10, "stop", "eu-west-2", 5000))})
     played = Played("camunda-two-regions-failover", *sized, "--set", "incidents=" + lost)
     assert played.backlog(1100) < 500 and played.rate("completed", 1000, 1100) > 8

@@ -41,7 +41,7 @@ class Retention(unittest.TestCase):
 
     def test_the_answer_says_what_it_assumes_and_what_is_wrong(self):
         call = "run etcd-three-zones --method exact --set operations.backup.every=14min"
-        self.assertRegex(self.nines(call), r"(?s)backup\s+retention\s+of\s+over\s+16\s+h.*data deleted .* up to 16 h")
+        self.assertRegex(self.nines(call), r"(?s)backups\s+are\s+kept\s+for\s+over\s+16\s+h.*data deleted .* up to 16 h")
         self.assertRegex(self.nines(call + " --set costs.backups.kept=7"),
                          r"(?s)Backups +kept for up to 98 min, but undoing a mistake needs a backup\s+that\s+is\s+16\sh\s+old"
                          r".*data deleted .* all, backups too new")

@@ -76,7 +76,7 @@ class EveryOutput(Commands):
             title, text = row["title"].lower(), plain(row["text"])
             is_loss = row["metric"].startswith("loss.")
             noun, _, verb = title.rpartition(" ")
-            names = rf"\b{noun}\b" + ("(?! destroyed)" if verb == "fails" else f"( {verb}|.*or (is )?destroyed)") if is_loss else re.escape(title)
+            names = rf"\b{noun}\b" + ("(?! destroyed)" if verb == "fails" else f"( {verb}| down/destroyed|.*or is destroyed)") if is_loss else re.escape(title)
             found = [plain(words) for label, words in cells if re.search(names, label.lower() if is_loss else f"{label} {words}".lower())]
             parts = [part.removesuffix(" of data lost").removesuffix(" data lost") for part in text.split("; ")]
             self.assertTrue(any(all(part in words for part in parts) for words in found), f"{output} lacks {title}: {text}\n{cells}")

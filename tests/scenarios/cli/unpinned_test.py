@@ -110,7 +110,7 @@ class Unpinned(unittest.TestCase):
             self.assertEqual((nines(*call).returncode, nines(*call, *SCHEDULER).returncode), (0, 4))
 
     def test_only_kubernetes_with_more_brokers_than_replicas_needs_pinning(self):
-        self.assertIn("brokers pinned to zones", said("run", *SIX, "--method", "exact"))
+        self.assertIn("brokers are pinned to zones", said("run", *SIX, "--method", "exact"))
         self.assertIn("any one zone if its brokers are pinned", said("explain", *SIX))
         for scenario in (["camunda-three-zones"], SIX + settings("operations.platform=vm")):
             self.assertNotIn("pinned", said("run", *scenario, "--method", "exact"))

@@ -100,7 +100,7 @@ class Verdicts(unittest.TestCase):
 
     def test_the_terminal_and_the_paper_recommend_the_same_design(self):
         text = self.text("compare cold.yaml warm.yaml two.yaml --method exact --full -o c.html", more=("--title", "Our plan", "--author", "Ada"))
-        self.assertRegex(text, r"Recommended: warm\.yaml, for .* 'cold\.yaml'\. It costs \S+ USD less per month, but is ruled out")
+        self.assertRegex(text, r"Recommended: warm\.yaml, for .* 'cold\.yaml', costs \S+ USD less per month, but is ruled out")
         self.assertRegex(text, "Worth it.* no: it is ruled")
         self.assertIn("the cheapest. However, it is less safe than two.yaml. If a region is destroyed, up to 11 min of data is lost, whereas", text)
         page = (self.folder / "c.html").read_text()

@@ -32,7 +32,7 @@ CASES: list[tuple[str, list[str], list[str]]] = [
     (f"run camunda-three-regions {EXACT} --format markdown", [], ["| Data loss | once in "]),
     (f"run camunda-three-zones {EXACT} --load 900/s", ["Requests", "Throughput"], ["The p99 latency is unbounded, because the cluster is overloaded"]),
     ("explain camunda-three-regions --full", ["Availability", "Requests fail", "Downtime", "Weak point"],
-     ["the cluster stops if any two of the three zones fail"]),
+     ["the cluster stops if any two of the three regions fail"]),
     ("incident camunda-three-zones --load 10/s --full", ["Completed", "Errors", "Outage", "Latency"], ["lasts 3 min 20 s", "timeouts"]),
     ("cost camunda-eks", ["Platform", "Machines", "Not included"], []),
     ("advise --region us-east-1 --profile etcd-3.5 --machine m6i.large --only regions=1 --only copies=3", ["Verdict", "Cost", "Availability"],

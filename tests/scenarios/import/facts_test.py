@@ -294,7 +294,7 @@ class Products(Case):
         for side in "ab":
             self.write(f"{side}.yaml", servers, resource("Secret", "bus", stringData={"nats.conf": "token: made-up-" + side}))
         gate = self.nines("compare a.yaml b.yaml --gate --method exact")
-        self.assertIn("may matter: Secret bus: stringData.nats.conf: changed", gate)
+        self.assertIn("Needs manual review: Secret bus: stringData.nats.conf: changed", gate)
         self.assertNotIn("made-up", gate)
         self.imported(stateful_set("bus", 3, {"image": "nats:2.14.1"}, {"secret": {"secretName": "conf-tls"}}), code=3)
 

@@ -80,7 +80,7 @@ class Served(unittest.TestCase):
         self.assertEqual(len(design["tiles"]), 9)
         for tile in design["tiles"]:  # The terminal has a sentence for the figures that continue a line.
             label = re.sub(r"Without a (\w+)", r"\1 fails, the cluster sustains", tile["label"]).replace("Latency (p99)", "p99 latency is")
-            if tile["label"].startswith("Without") and re.search(r"zone fails, [\w ]+ stops?\b", printed):
+            if tile["label"].startswith("Without") and re.search(r"zone fails, [\w ]+ stops?\b|one zone can stop the cluster", printed):
                 self.assertRegex(tile["figure"], "^0 ")  # The terminal names the partitions that stop instead.
             else:
                 self.assertIn(f"{label} {tile['figure']}".lower(), printed.lower())
