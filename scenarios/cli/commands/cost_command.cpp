@@ -64,7 +64,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
     const auto sum = cost::total(bill, category);
     if (category == Category::downtime || largest == nullptr || !sum || sum->micros == 0) continue;
     std::string line = cost::rounded(sum->micros, 0) + ' ' + bill.currency;
-    line += items > 1 ? ". The largest item is '" + largest->what + "', at " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency
+    line += items > 1 ? ". The largest item, at " + cost::rounded(largest->amount.micros, 0) + ' ' + bill.currency + ", is " + largest->what
                       : " (" + largest->what + ')';
     parts.push_back({sum->micros, {analysis::capitalized(word(category)), std::move(line)}});
   }

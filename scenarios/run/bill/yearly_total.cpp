@@ -134,8 +134,7 @@ std::string break_even_said(const analysis::BreakEvens& evens, const std::functi
       words += fmt::format("{} {} than {}, the total is lowest with {}", words.empty() ? "if an hour of downtime costs" : "; if", side,
                            analysis::rough_money_said(even->hourly, currency), name_of(even->rival));
   return words.empty() ? "the cost of downtime does not change the recommendation. This is the cheapest design that meets the requirements, and no "
-                         "other one has "
-                         "much less downtime"
+                         "other one has much less downtime"
                        : words;
 }
 
