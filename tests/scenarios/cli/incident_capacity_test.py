@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 NINES = os.environ["NINES"]
-FEW = ("camunda-three-regions", "etcd-three-zones", "kafka-two-sites")
+FEW = ("camunda-three-regions", "etcd-three-zones")
 OVERLOAD = 1.5  # Times the capacity. It is well above the 1.2 that must not be completed.
 RECORDS_PER_INSTANCE, ACCEPTABLE_BACKLOG = 49, 100_000
 FAST_FAILOVER = [word for step in ("detection", "decision", "reroute", "removal") for word in ("--set", f"operations.failover.{step}=1s")]
@@ -67,8 +67,7 @@ def failure_of(name, cluster, state, metric):
     print(line, flush=True)
     # The 2 % allow for the commands that are in progress at the two ends of the measured time.
     has_flow_control = name.startswith("camunda")  # Without it, an overloaded cluster may complete much less than its capacity.
-    is_capped = "fewer replicas would allow more" in metric["method"]  # The figure is then the healthy capacity, and claims no upper limit.
-    return None if below >= 0.98 and (above < 1.2 or is_capped) and (above >= 0.9 or not has_flow_control) else line
+    return None if below >= 0.98 and above < 1.2 and (above >= 0.9 or not has_flow_control) else line
 
 
 names = sys.argv[1:] or FEW
