@@ -179,8 +179,8 @@ std::span<const KnownMetric> known_metrics() {
       {"loss.*.database", "losses", duration, lower, "database down", "How long an external database is down if a fault of this kind hits its writer.", In::impact},
       {"loss.*.data", "losses", duration, lower, "latest work lost", "The maximum amount of recent work that a fault of this kind loses.", In::impact, Of::data},
       {"loss.*.per_year", "losses", per_year, neither, "about as bad",
-       "How often a severe fault of this kind occurs. A fault is severe if it loses as much data as the worst one and fails at least half as many "
-       "requests.",
+       "How often a severe fault of this kind occurs. A fault is severe if it loses as much data as the worst one. If no fault of this kind loses "
+       "data, it is severe if it fails at least half as many requests.",
        In::impact},
       {"client.*.uptime", "clients", uptime, higher, "the probe is served",
        "The share of time in which a probe in this zone gets responses. Unlike a client library, the probe switches servers after each timeout.", In::history},

@@ -88,7 +88,8 @@ void add_band(const Cluster& cluster, double on_fastest, Metric& metric) {
 // A leader with fewer followers sends less. That is no capacity to plan with, because the cluster cannot sustain it when they return.
 void limit_to_healthy(const Metric& healthy, const std::string& what_is_lost, Metric& after_loss) {
   if (!healthy.value || !after_loss.value || *after_loss.value <= *healthy.value) return;
-  const std::string method = "as without the loss, although fewer replicas would allow more: " + healthy.method + what_is_lost;
+  const std::string surplus = analysis::significant(100 * (*after_loss.value / *healthy.value - 1), 2);
+  const std::string method = "as without the loss, although fewer replicas would allow " + surplus + " % more: " + healthy.method + what_is_lost;
   const std::string name = after_loss.name;
   after_loss = healthy;
   after_loss.name = name;

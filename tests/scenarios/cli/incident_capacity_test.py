@@ -35,8 +35,14 @@ def rate_of(rows, column, start, end):
     return sum(float(row[column]) for row in rows if start <= float(row["from_s"]) < end) / (end - start)
 
 
+def uncapped(metric):
+    """A capacity after a loss is capped at the healthy one, and its method says how much more the formula gives."""
+    surplus = re.search(r"would allow ([\d.]+) % more", metric["method"])
+    return metric["value"] * (1 + float(surplus[1]) / 100 if surplus else 1)
+
+
 def failure_of(name, cluster, state, metric):
-    capacity = metric["value"]
+    capacity = uncapped(metric)
     measured = round(min(20, max(1, 3000 / capacity)))  # Seconds.
     settles = 1 if capacity > 5000 else 12  # An adaptive request limit takes some seconds.
     overloaded = settles
