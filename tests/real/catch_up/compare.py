@@ -38,7 +38,8 @@ def cases(path: pathlib.Path) -> list[Case]:
 def scenario(state_mb: float, load: str, broker: int, away_s: float) -> str:
     return "\n".join([
         "apiVersion: nines/v1", "kind: Scenario", "metadata: {name: real-nats}", "catalogs: {faults: none}",
-        "topology:", "  regions: [{name: lab, zones: [a]}]", "  nodePools: {node: {zones: lab/*, nodes: 3}}",
+        "topology:", "  regions: [{name: lab, zones: [a]}]",
+        "  nodePools: {node: {zones: lab/*, nodes: 3, disk: {type: memory, lifetime: volume}}}",  # The recorded servers had their files in memory.
         f"cluster: {{profile: nats-2.9, brokers: 3, partitions: 1, replication: 3, state: {state_mb:.0f}MB, load: {load}}}",
         "incidents:", "  absence:", f"    length: {STOP_S + away_s + AFTER_S:.1f}s",
         f"    script: [{{at: {STOP_S}s, fault: stop, on: broker-{broker}, for: {away_s:.1f}s}}]", ""])
