@@ -28,7 +28,7 @@ async function visit(browser, downloads) {
   }
   await shows(page, '#design h1', /3 brokers in 3 zones/);
   await proposed(page);
-  await shows(page, '.steps li', /Copy the data/);
+  await shows(page, '.steps li', /Back up the data/);
   await done(button('More brokers').click());
   await reloaded(page);
   await shows(page, '#design h1', /4 brokers in 3 zones/);
