@@ -86,5 +86,7 @@ inline constexpr const char* optimize_records_age = "3d";  // How long exported 
 
 void add_helm_storage(const HelmDesign& design, HelmFile& file);   // In helm_storage.cpp.
 void add_helm_programs(const HelmDesign& design, HelmFile& file);  // In helm_programs.cpp.
+// In helm_priorities.cpp. Call it after the two functions above.
+void add_helm_priorities(const HelmDesign& design, HelmFile& file);
 
 }  // namespace nines::scenarios

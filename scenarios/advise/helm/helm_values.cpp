@@ -211,6 +211,7 @@ Result<std::string> values_text(const HelmDesign& design, const HelmOrigin& orig
     add_helm_programs(design, file);
   else
     file.set("connectors.enabled", "false", "The scenario has no room for them.");
+  add_helm_priorities(design, file);
   ask_for_promotion(design, file);
   ask_for_operations(design, file);
   file.ask("Add what nines does not know: ingress and public URLs, TLS, the licence key and the first administrator.");

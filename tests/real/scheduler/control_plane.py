@@ -84,6 +84,13 @@ class Api:
         for path in (f"namespaces/{namespace}/pods?gracePeriodSeconds=0", f"namespaces/{namespace}/persistentvolumeclaims", "persistentvolumes"):
             self.call("DELETE", "/api/v1/" + path)
         self.call("DELETE", "/apis/storage.k8s.io/v1/storageclasses?labelSelector=!stays")
+        self.delete_priority_classes()
+
+    def delete_priority_classes(self) -> None:
+        path = "/apis/scheduling.k8s.io/v1/priorityclasses"
+        for one in self.call("GET", path)["items"]:
+            if not one["metadata"]["name"].startswith("system-"):
+                self.call("DELETE", f"{path}/{one['metadata']['name']}")
 
 
 @contextlib.contextmanager

@@ -33,6 +33,7 @@ CASES = [Case("8.9", 1, 6, "zone", 20), Case("8.9", 1, 9, "zone", 20), Case("8.9
 UNPINNED = """
 orchestration:
   pvcStorageClassName: any-zone
+  priorityClassName: ""
   topologySpreadConstraints:
     - topologyKey: topology.kubernetes.io/zone
       maxSkew: 1

@@ -48,8 +48,8 @@ def install(api: Api, folder: pathlib.Path, case: Case, files: list[str], comman
                 subprocess.run(["helm", "install", command.name, chart_in(folder, case.release), "--values", ",".join(files), *command.options,
                                 "--namespace", namespace, "--kubeconfig", api.kubeconfig], cwd=folder, check=True, stdout=subprocess.DEVNULL)
         else:
-            for one in [one for one in manifests if one["kind"] in ("StorageClass", "PersistentVolumeClaim")] + sets:
-                api.create(one, "" if one["kind"] == "StorageClass" else namespace)
+            for one in [one for one in manifests if one["kind"] in ("PriorityClass", "StorageClass", "PersistentVolumeClaim")] + sets:
+                api.create(one, "" if one["kind"].endswith("Class") else namespace)
         zones = api.zones_of_pods(namespace, nodes, len(nodes))
         installations.append([[zones[f"{one['metadata']['name']}-{pod}"] for pod in range(one["spec"]["replicas"])] for one in sets])
         api.uninstall(namespace)

@@ -13,6 +13,7 @@ import signal
 import sys
 import tempfile
 import time
+from collections.abc import Collection
 
 from control_plane import PROGRAMS, ZONE, Api, Object, control_plane
 
@@ -55,32 +56,37 @@ def asked_nodes(values: str) -> list[tuple[str, str, str]]:
             for count, zone in re.findall(r"(\d+) in ([^,]+)", zones) for _ in range(int(count))]
 
 
-def pods_in(manifests: str) -> list[Object]:
+def pods_in(manifests: list[Object]) -> list[Object]:
     """The pods with their requests and rules of scheduling, without volumes."""
     pods = []
-    for one in yaml.safe_load_all(manifests):
-        if not one or one["kind"] not in ("Deployment", "StatefulSet"):
+    for one in manifests:
+        if one["kind"] not in ("Deployment", "StatefulSet"):
             continue
         template = one["spec"]["template"]
-        spec = {key: template["spec"].get(key) for key in ("nodeSelector", "affinity", "topologySpreadConstraints")}
+        spec = {key: template["spec"].get(key) for key in ("nodeSelector", "affinity", "topologySpreadConstraints", "priorityClassName")}
+        spec["terminationGracePeriodSeconds"] = 0  # No kubelet would confirm the end of an evicted pod.
         for key in ("containers", "initContainers"):
             spec[key] = [{part: container.get(part) for part in ("name", "image", "resources")} for container in template["spec"].get(key) or []]
+        labels = {**template["metadata"]["labels"], "has-volume": str(bool(one["spec"].get("volumeClaimTemplates")))}
         pods += [{"apiVersion": "v1", "kind": "Pod", "spec": spec,
-                  "metadata": {"name": f"{one['metadata']['name']}-{number}", "labels": template["metadata"]["labels"]}}
+                  "metadata": {"name": f"{one['metadata']['name']}-{number}", "labels": labels}}
                  for number in range(one["spec"]["replicas"])]
     return pods
 
 
-def schedule(api: Api, pods: list[Object]) -> dict[str, str]:
-    """Creates the pods in a random order. Returns the node of each pod of the cluster."""
+def schedule(api: Api, pods: list[Object], may_wait: Collection[str] = ()) -> dict[str, str]:
+    """Creates the pods in a random order, and replaces those that are evicted. Returns the node of each pod of the cluster."""
     for pod in random.sample(pods, len(pods)):
         api.create(pod, "default")
     deadline = time.monotonic() + 30
     while True:
         found = api.call("GET", PODS)["items"]
         waiting = {pod["metadata"]["name"]: pod["status"].get("conditions") for pod in found if "nodeName" not in pod["spec"]}
-        if not waiting:
-            return {pod["metadata"]["name"]: pod["spec"]["nodeName"] for pod in found}
+        evicted = [pod for pod in pods if pod["metadata"]["name"] not in {one["metadata"]["name"] for one in found}]
+        for pod in evicted:
+            api.create(pod, "default")
+        if waiting.keys() <= set(may_wait) and not evicted:
+            return {pod["metadata"]["name"]: pod["spec"].get("nodeName", "") for pod in found}
         assert time.monotonic() < deadline, waiting
         time.sleep(0.2)
 
@@ -93,11 +99,14 @@ def lose_zone(api: Api, cloud: str, nodes: list[tuple[str, str, str]], pods: lis
         api.add_node(f"{zone}.{number}", {"pool": pool, "node.kubernetes.io/instance-type": machine, ZONE: zone}, allocatable(cloud, machine))
     node_of = schedule(api, pods)
     api.call("DELETE", f"/api/v1/nodes?labelSelector={ZONE}={lost}")
-    moved = [pod for pod in pods if node_of[pod["metadata"]["name"]].startswith(lost) and pod["spec"]["nodeSelector"]["pool"] == "programs"]
+    moved = [pod for pod in pods if node_of[pod["metadata"]["name"]].startswith(lost) and pod["metadata"]["labels"]["has-volume"] == "False"]
     for pod in moved:
         api.call("DELETE", f"{PODS}/{pod['metadata']['name']}?gracePeriodSeconds=0")
-    if any(pool == "programs" and zone != lost for pool, _, zone in nodes):
-        node_of = schedule(api, moved)
+    if {pod["spec"]["nodeSelector"]["pool"] for pod in moved} <= {pool for pool, _, zone in nodes if zone != lost}:
+        # On shared nodes, a second replica may find no room. The manual says so.
+        survivors = [pod["metadata"]["labels"] for pod in pods if pod not in moved]
+        spare = [pod for pod in moved if pod["spec"]["nodeSelector"]["pool"] != "programs" and pod["metadata"]["labels"] in survivors]
+        node_of = schedule(api, moved, may_wait=[pod["metadata"]["name"] for pod in spare])
         assert not any(node_of[pod["metadata"]["name"]].startswith(lost) for pod in moved)
     else:
         assert all("connectors" in pod["metadata"]["name"] for pod in moved), "only Connectors also run in the other region"
@@ -108,7 +117,12 @@ def check(api: Api, folder: pathlib.Path, words: str) -> None:
     print(words, {name: f"{pool['nodes']} x {pool['type']}" for name, pool in design["topology"]["nodePools"].items()}, flush=True)
     for command in commands_in(values, "8.9"):
         nodes = [node for node in asked_nodes(values.read_text()) if node[2].startswith(command.context)]
-        pods = pods_in(helm_template(folder, "8.9", [values.name], command))
+        manifests = [one for one in yaml.safe_load_all(helm_template(folder, "8.9", [values.name], command)) if one]
+        pods = pods_in(manifests)
+        api.delete_priority_classes()
+        for one in manifests:
+            if one["kind"] == "PriorityClass":
+                api.create(one)
         assert nodes and pods
         for lost in sorted({zone for _, _, zone in nodes}) * ORDERS:
             lose_zone(api, design["catalogs"]["prices"], nodes, pods, lost)

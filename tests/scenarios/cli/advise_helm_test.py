@@ -3,7 +3,7 @@
 import pathlib
 import tempfile
 
-from advised_values import CLOUD, THREE, TWO_REGIONS, advise, check_import, nines, number, yaml
+from advised_values import CLOUD, THREE, TWO_REGIONS, advise, check_import, check_priorities, nines, number, yaml
 
 with tempfile.TemporaryDirectory() as name:
     folder = pathlib.Path(name)
@@ -18,10 +18,18 @@ with tempfile.TemporaryDirectory() as name:
     assert values["optimize"]["partitionCount"] == "6"
     assert {"name": "CAMUNDA_OPTIMIZE_HISTORY_CLEANUP_TTL", "value": "P45D"} in values["optimize"]["env"]
     back = check_import(folder, design)
+    assert not check_priorities(values), "no pods share their nodes"
     for pool in ("storage", "programs"):
         advised, found = (one["topology"]["nodePools"][pool] for one in (design, back))
         assert (found["type"], number(found["disk"]["size"])) == (advised["type"], number(advised["disk"]["size"]))
     assert back["cluster"]["components"]["identityProvider"] == {"runs": "management"}
+
+    # Services must not take the room of a broker on its node. tests/real/scheduler/room.py tries that with the real scheduler.
+    design = advise(folder, "--region eu-central-1 --load 20/s --tasks 10 --retention 3days")
+    text = (folder / "values.yaml").read_text()
+    assert design["cluster"]["components"]["connectors"]["nodePool"] == "brokers"
+    assert check_priorities(yaml.safe_load(text)) == {"orchestration"} and "Watch for pending pods" in text
+    check_import(folder, design)
 
     # In two regions, the chart omits Optimize's exporter. tests/real/helm_template_test.py renders such values.
     design = advise(folder, f"{CLOUD} {TWO_REGIONS} --tasks 10 --with optimize")

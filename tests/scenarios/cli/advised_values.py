@@ -35,7 +35,30 @@ def number(quantity):
 def advise(folder, words, code=0):
     """Returns the advised scenario. Its values are in values.yaml."""
     nines(folder, f"advise {words} --write mine.yaml --helm values.yaml", code)
+    check_priorities(yaml.safe_load((folder / "values.yaml").read_text()))
     return yaml.safe_load((folder / "mine.yaml").read_text())
+
+
+def placed_sections(values, path=""):
+    """The sections that choose a node pool, by their path."""
+    if "nodeSelector" in values:
+        yield path, values
+    for key, below in values.items():
+        if isinstance(below, dict):
+            yield from placed_sections(below, f"{path}.{key}".lstrip("."))
+
+
+def check_priorities(values):
+    """Brokers outrank all other pods of their pool, and Elasticsearch all but the brokers. Returns the sections that have a priority."""
+    classes = {one["metadata"]["name"]: one["value"] for one in values["global"].get("extraManifests", []) if one["kind"] == "PriorityClass"}
+    pools, priorities = {}, {}
+    for path, section in placed_sections(values):
+        pools[path] = section["nodeSelector"]["pool"]
+        priorities[path] = classes[section["priorityClassName"]] if "priorityClassName" in section else 0
+    for path in pools.keys() & {"orchestration", "elasticsearch.master"}:
+        for other in pools.keys() - {path, "orchestration"}:
+            assert pools[other] != pools[path] or priorities[other] < priorities[path], (path, other)
+    return {path for path, priority in priorities.items() if priority}
 
 
 def programs(scenario):
