@@ -12,6 +12,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
+#include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/plan/option_words.hpp"
 #include "scenarios/advise/price_list.hpp"
