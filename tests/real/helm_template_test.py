@@ -86,6 +86,12 @@ def brokers_in(objects):
     return next(one for (kind, name), one in objects.items() if kind == "StatefulSet" and name.startswith("zeebe"))
 
 
+def configuration_in(objects):
+    """The brokers' application.yaml. With zone-aware partitioning, the name of its ConfigMap contains the zone."""
+    return next(one["data"]["application.yaml"] for (kind, name), one in objects.items()
+                if kind == "ConfigMap" and re.match("zeebe.*-configuration", name) and "application.yaml" in one["data"])
+
+
 def claimed(stateful_set):
     return number(stateful_set["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"])
 
@@ -114,9 +120,7 @@ def check_brokers(objects, design):
     cluster, brokers = design["cluster"], brokers_in(objects)
     pod = brokers["spec"]["template"]
     assert claimed(brokers) == number(design["topology"]["nodePools"]["brokers"]["disk"]["size"])
-    settings = next(one["data"]["application.yaml"] for (kind, name), one in objects.items()
-                    if kind == "ConfigMap" and name.startswith("zeebe-configuration") and "application.yaml" in one["data"])
-    lines = {line.strip().replace('"', "").replace("-", "").lower() for line in settings.splitlines()}
+    lines = {line.strip().replace('"', "").replace("-", "").lower() for line in configuration_in(objects).splitlines()}
     assert {f"partitioncount: {cluster['partitions']}", f"partitionscount: {cluster['partitions']}"} & lines
     assert f"replicationfactor: {cluster['replication']}" in lines
     kind = cluster.get("components", {}).get("secondaryStorage", {}).get("kind", "elasticsearch")
@@ -195,9 +199,10 @@ def settings_of(objects):
             return {prefix[1:].upper().replace("-", "").replace(".", "_"): value}
         return {name: leaf for key, below in value.items() for name, leaf in flat(f"{prefix}_{key}", below).items()}
 
-    text = next(one["data"]["application.yaml"] for (kind, name), one in objects.items()
-                if kind == "ConfigMap" and name.startswith("zeebe-configuration") and "application.yaml" in one["data"])
-    return {**flat("", yaml.safe_load(text)), **variables_of(brokers_in(objects))}
+    settings = {**flat("", yaml.safe_load(configuration_in(objects))), **variables_of(brokers_in(objects))}
+    # An exporter has an older and a newer key. Camunda merges the two, and chart 15 relies on that (camunda/camunda-platform-helm#7113).
+    older = {name: settings.pop(name) for name in list(settings) if name.startswith("ZEEBE_BROKER_EXPORTERS_")}
+    return {**{name.replace("ZEEBE_BROKER_", "CAMUNDA_DATA_"): value for name, value in older.items()}, **settings}
 
 
 def store_at(address, releases, region):
@@ -224,6 +229,8 @@ def check_exporters(releases, design):
     assert len(set(read)) == (1 if kind == "postgresql" else regions), read
     for region, one in enumerate(settings):
         classes = {name.removesuffix("CLASSNAME"): value for name, value in one.items() if name.endswith("_CLASSNAME")}
+        if kind != "postgresql" and one.get("CAMUNDA_DATA_SECONDARYSTORAGE_AUTOCONFIGURECAMUNDAEXPORTER") is True:  # Camunda then adds it.
+            classes.setdefault("CAMUNDA_DATA_EXPORTERS_CAMUNDAEXPORTER_", "io.camunda.exporter.CamundaExporter")
         assert [store_at(one[name + "ARGS_URL"], releases, region) for name in classes if classes[name].endswith("searchExporter")] == of_optimize
         fed = [store_at(one.get(name + "ARGS_CONNECT_URL", one[key]), releases, region) for name in classes if classes[name].endswith("CamundaExporter")]
         assert fed == ([] if kind == "postgresql" else read[:regions]), fed
