@@ -12,6 +12,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/plan/growth.hpp"
 #include "scenarios/catalog/reader/hardware.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/schema/history.hpp"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/incident/incident_picture.hpp"
 #include "scenarios/incident/incident_starts.hpp"

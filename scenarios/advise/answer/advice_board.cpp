@@ -7,11 +7,14 @@
 #include <vector>
 
 #include "analysis/report/format.hpp"
+#include "analysis/report/words.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
 #include "scenarios/advise/installation.hpp"
+#include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/requirement_words.hpp"
+#include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/board_design.hpp"
 #include "analysis/report/verdict_scope.hpp"

@@ -10,6 +10,7 @@
 #include "analysis/report/brief_answer.hpp"
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/format.hpp"
+#include "analysis/report/layout.hpp"
 #include "analysis/report/scorecard/standing.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
