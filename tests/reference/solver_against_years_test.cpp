@@ -8,6 +8,7 @@
 #include <functional>
 #include <iostream>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -168,8 +169,10 @@ std::vector<std::string> misses_of(const Scenario& scenario, const world::Option
     const double least_variance = years.quorum_losses.events < 10 * enough_events ? of_rare_losses : 0;
     comparison.of_sum(figure_of(solved.report.metrics, named::downtime, gaps.some().error * minutes_a_year), years.downtime, least_variance);
     Solved failed{.name = "failed commands", .error = std::max(gaps.of_mean().error, gaps.every().error) * minutes_a_year};
-    if (const Solved served = figure_of(solved.report.metrics, named::requests_succeeded); served.high > 0)
-      failed = {failed.name, (1 - served.value) * minutes_a_year, (1 - served.high) * minutes_a_year, (1 - served.low) * minutes_a_year, failed.error};
+    if (const analysis::Metric* served = analysis::find(solved.report.metrics, named::requests_succeeded); served != nullptr && served->low) {
+      const auto minutes = [&](std::optional<double> share) { return (1 - share.value_or(1)) * minutes_a_year; };  // A bound has only `low`.
+      failed = {failed.name, minutes(served->value), minutes(served->high), minutes(served->low), failed.error};
+    }
     comparison.of_sum(failed, years.failed, least_variance);
   }
   comparison.of_sum(figure_of(solved.report.metrics, named::quorum_per_year), years.quorum_losses, years.quorum_losses.mean());
@@ -217,6 +220,26 @@ faults: {swap: {scope: node, effect: replace, rate: 8/year, duration: 150s, repa
   const Scenario scenario = read_scenario(text, "mornings.yaml", embedded_catalogs()).value();
   const world::Options world = to_world(scenario);
   EXPECT_THAT(misses_of(scenario, world, years_of(world)), testing::IsEmpty());
+}
+
+// The machine returns within a minute, but its member only after it has been replaced. The solver stated a sixth of these failures.
+TEST(AMemberThatAwaitsItsReplacement, KeepsClientsWaitingUntilTheirKeepAliveEnds) {
+  for (const char* way : {"leader", "any-member"}) {
+    const std::string text = fmt::format(R"(apiVersion: nines/v1
+kind: Scenario
+metadata: {{name: replaced}}
+catalogs: {{faults: none}}
+topology:
+  regions: [{{name: eu-west-1, zones: [a]}}]
+  nodePools: {{main: {{zones: eu-west-1/*, nodes: 5}}}}
+cluster: {{profile: etcd-3.5, brokers: 5, partitions: 1, replication: 5, state: 1MiB, load: none, client: {{way: {}, keepAlive: 300s}}}}
+faults: {{swap: {{scope: node, effect: replace, rate: 3/year, duration: 50s}}}}
+)",
+                                         way);
+    const Scenario scenario = read_scenario(text, "replaced.yaml", embedded_catalogs()).value();
+    const world::Options world = to_world(scenario);
+    EXPECT_THAT(misses_of(scenario, world, years_of(world)), testing::IsEmpty()) << way;
+  }
 }
 
 // Whether one of the 100 scenarios shows that the solver was not told something. `omit` returns false if the world does not have it.

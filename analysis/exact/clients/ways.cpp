@@ -11,6 +11,7 @@
 
 #include "models/clients/redial.hpp"
 #include "models/quorum/quorum.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "models/world/clients/ways.hpp"
@@ -166,10 +167,18 @@ class Ways {
     return mean_response(mode, {Disruption::Kind::leader_unreached}, rounds);
   }
 
+  // Clients cannot tell a member that is not replaced yet from a lost machine. Standalone gateways return with their machines.
+  Duration until_replaced(failure::Effect effect, Disruption::Kind kind) const {
+    const bool is_member = kind == Disruption::Kind::leader_silent || (kind == Disruption::Kind::server_silent && !clients_.has_standalone_gateways);
+    if (!is_member || !cluster_.writes.is_majority() || !world::empties_disks(effect, cluster_)) return 0ns;
+    return from_seconds(world::mean_replacement_s(options_, index_));
+  }
+
   Losses at_lost_server(const failure::Mode& mode, const Disruption& disruption, double failover_s) const {
     const Duration sealed = traits(mode.effect).stops ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
     const Duration from = disruption.kind == Disruption::Kind::leader_silent ? from_seconds(failover_s) : 0ns;
-    return mean_response(mode, disruption, clients::settled_after(clients_.rules, disruption), sealed, from);
+    const Duration later = sealed + until_replaced(mode.effect, disruption.kind);
+    return mean_response(mode, disruption, clients::settled_after(clients_.rules, disruption), later, from);
   }
 
   Server server_of(const world::Replica& replica) const { return world::server_of(options_, replica.broker); }
