@@ -51,7 +51,8 @@ def markdown_rows(text):
 
 def terminal_cells(text):
     """The terminal has a sentence for the figures that continue a line. They get the titles of their rows here."""
-    text = re.sub(r"After a (\w+) fails, the cluster sustains", r"without a \1", text).replace("p99 latency", "latency (p99)")
+    sentence = r"After a (\w+) fails, the cluster sustains ".replace(" ", r"\s+")  # A line may end anywhere in it.
+    text = re.sub(sentence, r"without a \1 ", text).replace("p99 latency", "latency (p99)")
     return [tuple((re.split(r"\s{2,}", line.strip(), maxsplit=1) + [""])[:2]) for line in text.splitlines()]
 
 
