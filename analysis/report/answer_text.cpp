@@ -54,6 +54,13 @@ std::string labelled_lines(const std::vector<AnswerLine>& lines, std::size_t col
   return out;
 }
 
+// A command is never wrapped, because people copy it. It gets its own line if the sentence is too long.
+std::string with_whole_command(std::string sentence, std::size_t columns) {
+  const std::size_t colon = sentence.find(": nines ");
+  if (colon != std::string::npos && width(sentence) > columns) sentence.insert(colon + 1, "\n ");
+  return sentence;
+}
+
 }  // namespace
 
 std::vector<std::string> sentences(const ShortAnswer& answer) {
@@ -82,7 +89,7 @@ std::string text(const ShortAnswer& answer, std::size_t columns, Color color) {
   for (const std::string& one : answer.next) next += (next.empty() ? "" : "      ") + one;
   out += '\n';
   if (width(next) <= columns) return out + next + '\n';
-  for (const std::string& one : answer.next) out += one + '\n';  // Commands stay whole: they are copied.
+  for (const std::string& one : answer.next) out += with_whole_command(one, columns) + '\n';
   return out;
 }
 
