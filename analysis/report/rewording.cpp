@@ -117,8 +117,8 @@ Book reworded(Book book, const ProductWords& words) {
     all(sheet.notes);
     for (Column& column : sheet.columns) one(column.title);
     for (std::vector<Cell>& row : sheet.rows)
-      for (Cell& cell : row)
-        if (cell.text.find(' ') != std::string::npos) one(cell.text);
+      for (std::size_t c = 0; c < std::min(row.size(), sheet.columns.size()); ++c)
+        if (!sheet.columns[c].is_verbatim && row[c].text.find(' ') != std::string::npos) one(row[c].text);
   }
   return book;
 }

@@ -24,7 +24,7 @@ void keep_names(const std::vector<failure::Mode>& faults, ProductWords& words);
 // "2 brokers" gives "2 servers". Keys, options and names stay: cluster.brokers, 'brokers: 3', brokers-0, zone-partition, pool brokers.
 std::string reworded(std::string_view text, const ProductWords& words);
 ShortAnswer reworded(ShortAnswer answer, const ProductWords& words);
-// Keys of tables and columns stay, and so do cells of one word, which may be names.
+// Keys of tables and columns stay, and so do verbatim columns and cells of one word, which may be names.
 Book reworded(Book book, const ProductWords& words);
 
 }  // namespace nines::analysis

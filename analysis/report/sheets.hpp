@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "analysis/report/detail/verdict.hpp"
@@ -20,7 +21,11 @@ struct Column {
   std::string key;    // The column's name in JSON and CSV: "but_for".
   std::string title;  // The heading for people: "but for it". Empty: only programs get this column.
   std::string unit;   // "min/year" or "1"; empty if the column holds text.
+
+  bool is_verbatim = false;  // Its cells are files, settings or arguments, which must not be reworded.
 };
+
+inline Column verbatim_column(std::string key, std::string title = {}) { return {std::move(key), std::move(title), "", true}; }
 
 struct Sheet {
   std::string key, title;  // Without a title, only programs get the table: the answer tells people what it says.

@@ -152,7 +152,7 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
                                     {"rto", "RTO of the cluster", "s"},
                                     {"rpo", "RPO", "s"},
                                     {"verdict", "Verdict", ""},
-                                    {"options", "", ""},
+                                    analysis::verbatim_column("options"),
                                     {"rto_of_clients", "", "s"}},
                         .rows = {},
                         .notes = {}};
@@ -255,13 +255,14 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
 }
 
 analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
-  analysis::Sheet sheet{.key = key,
-                        .title = title,
-                        .method = "",
-                        .columns = {{"subject", "option", ""}, {"words", "what it does", ""}, {"options", "", ""}, {"cost", "", currency + "/month"}},
-                        .rows = {},
-                        .shown = 20,
-                        .notes = {}};
+  analysis::Sheet sheet{
+      .key = key,
+      .title = title,
+      .method = "",
+      .columns = {{"subject", "option", ""}, {"words", "what it does", ""}, analysis::verbatim_column("options"), {"cost", "", currency + "/month"}},
+      .rows = {},
+      .shown = 20,
+      .notes = {}};
   for (const Reason& reason : reasons)
     sheet.rows.push_back({{analysis::plain(reason.subject), {}},
                           {with_options(reason), {}},

@@ -81,7 +81,7 @@ analysis::Sheet client_settings_sheet(const Cluster& cluster) {
       .key = "client_settings",
       .title = {},
       .method = "calculated from the library's timers: the time until the last client has left a dead server, in a cluster of three",
-      .columns = {{"library", "library", ""}, {"options", "options", ""}, {"before", "before", "s"}, {"after", "after", "s"}},
+      .columns = {{"library", "library", ""}, analysis::verbatim_column("options", "options"), {"before", "before", "s"}, {"after", "after", "s"}},
       .rows = {},
       .notes = {}};
   const auto cell = [](Duration time) { return analysis::Cell{analysis::time_said(seconds(time)), seconds(time)}; };

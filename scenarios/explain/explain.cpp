@@ -108,7 +108,7 @@ analysis::Sheet remedy_sheet(const Improvement& remedy) {
   analysis::Sheet sheet{.key = "remedy",
                         .title = "To meet the requirements: " + remedy.what,
                         .method = "the cheapest of the changes tried that misses no requirement",
-                        .columns = {{"path", "write", ""}, {"value", "as", ""}},
+                        .columns = {analysis::verbatim_column("path", "write"), analysis::verbatim_column("value", "as")},
                         .rows = {},
                         .notes = {}};
   for (const Setting& setting : remedy.settings) sheet.rows.push_back({{setting.path}, {setting.value}});

@@ -33,7 +33,7 @@ analysis::Sheet totals_sheet(const Advice& advice) {
                                     {"failures", "failed requests", unit},
                                     {"total", "total", unit},
                                     {"fits", "fits", ""},
-                                    {"options", "", ""}},
+                                    analysis::verbatim_column("options")},
                         .rows = {},
                         .notes = {}};
   const auto money = [&](double amount) { return analysis::Cell{analysis::money_said(amount, advice.currency), amount}; };

@@ -167,8 +167,8 @@ analysis::Sheet claims_sheet(const Advice& advice) {
                                     {"metric", "", ""},
                                     {"bound", "", "that of the metric"},
                                     {"words", "", ""},
-                                    {"scenario", "", ""},
-                                    {"changes", "", ""}},
+                                    analysis::verbatim_column("scenario"),
+                                    analysis::verbatim_column("changes")},
                         .rows = {},
                         .notes = {}};
   for (const Claim& one : advice.claims) {

@@ -154,7 +154,7 @@ analysis::Sheet plan_sheet(const Advice& advice) {
                   {"runs_out", "", ""},
                   {"months", "", "month"},
                   {"step", "", ""},
-                  {"scenario", "", ""}},
+                  analysis::verbatim_column("scenario")},
       .rows = {},
       .notes = {}};
   for (const PlannedYear& one : advice.plan) {

@@ -37,6 +37,19 @@ TEST(Rewording, KeepsTheKeysOfTablesAndCellsOfOneWord) {
   EXPECT_EQ(own.rows[1][0].text, "2 servers");
 }
 
+TEST(Rewording, KeepsAScenarioFileInATableValid) {
+  const std::string file = "topology:\n  regions:  # Each region has zones.\n";
+  Book book;
+  Sheet& sheet = book.sheets.emplace_back();
+  sheet.columns = {{"words", "", ""}, verbatim_column("scenario")};
+  sheet.rows = {{{"2 regions"}, {file}}};
+  sheet.rows.push_back({{"3 zones"}, {"nodePools: {main: {nodes: 3, zones: east/*}}"}});
+  const Sheet own = reworded(book, {.has_own_sites = true}).sheets.front();
+  EXPECT_EQ(own.rows[0][0].text, "2 sites");
+  EXPECT_EQ(own.rows[0][1].text, file);
+  EXPECT_EQ(own.rows[1][1].text, sheet.rows[1][1].text);
+}
+
 TEST(Rewording, TakesOnlyNounsThatAllProductsShareAndThatNameNoPlace) {
   const ProductWords mixed = table_words(std::vector<ProductWords>{nats(), {.broker = "server"}});
   EXPECT_EQ(mixed.broker, "server");
