@@ -24,7 +24,6 @@ import time
 sys.dont_write_bytecode = True  # The source tree stays as it is.
 import times  # noqa: E402
 
-SKIPPED = 77  # A script that ends with it says that something it needs is missing.
 MARK = re.compile(r"\[ +(RUN|OK|FAILED|SKIPPED) +\] ([^\s,]+)")  # What GoogleTest says of a test.
 OUTCOMES = {"OK": "passed", "FAILED": "failed", "SKIPPED": "skipped"}
 
@@ -40,6 +39,7 @@ class Test:
     limit: float
     place: int = 0  # What must have the machine for itself comes after the rest, and after that what reads the others' reports.
     case: str = ""
+    skip_code: int | None = None  # The exit code that means "skipped". A fuzzer has none, because libFuzzer exits with 77 after a crash.
 
     @property
     def job(self) -> str:
@@ -90,7 +90,8 @@ def read_tests(tree: str, partly_built: bool) -> list[Test]:
         name = entry["name"].partition("  # GetParam()")[0]
         folder = properties.get("WORKING_DIRECTORY", tree)
         timeout = float(properties.get("TIMEOUT", 1200))
-        tests.append(Test(name, command[:1] if case else command, folder, environment, timeout, place, case))
+        skip_code = properties.get("SKIP_RETURN_CODE")
+        tests.append(Test(name, command[:1] if case else command, folder, environment, timeout, place, case, skip_code))
     return tests
 
 
@@ -230,7 +231,7 @@ class Run:
         late.cancel()
         if seconds >= test.limit:
             output += f"\nstopped: it may take {test.limit:.0f} s"
-        outcome = "passed" if code == 0 else "skipped" if code == SKIPPED else "failed"
+        outcome = "passed" if code == 0 else "skipped" if code == test.skip_code else "failed"
         self.add(Result(test.name, outcome, seconds, output))
 
     def run_suite(self, tests: list[Test]) -> None:

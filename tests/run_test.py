@@ -91,6 +91,12 @@ class Runner(unittest.TestCase):
         self.case("Suite.Good")
         self.assertEqual(self.run_all(status=0).splitlines()[-1], "3 passed, 0 failed, 1 skipped")
 
+    def test_a_fuzzer_that_crashes_is_not_counted_as_skipped(self) -> None:
+        self.script("fuzz.import", "sh -c \"echo libFuzzer: deadly signal; exit 77\"", "TIMEOUT 60")
+        said = self.run_all(status=1)
+        self.assertEqual(said.splitlines()[-1], "0 passed, 1 failed")
+        self.assertIn("deadly signal", said)
+
     def test_skipped_tests_are_listed_with_their_reason_or_fail_if_they_must_run(self) -> None:
         self.script("house.lint", "sh -c \"echo begins; echo skipped: another version; exit 77\"")
         self.case("Suite.Skips")
