@@ -95,13 +95,15 @@ def deviation(row: Row, model: State) -> str:
     return "; ".join(f"{name}: real {getattr(real, name)}, nines {getattr(model, name)}" for name in names if getattr(real, name) != getattr(model, name))
 
 
-def read_quirks(path: pathlib.Path) -> dict[Place, str]:
-    """A step such as 4-7 stands for a range, because a quirk can outlast its step."""
+def read_quirks(path: pathlib.Path, *, only_recorded: bool = False) -> dict[Place, str]:
+    """A step such as 4-7 stands for a range, because a quirk can outlast its step. Some quirks depend on chance, and the recordings lack them."""
     quirks = {}
     for cells in read_table(path):
         first, _, last = cells["step"].partition("-")
         if not cells["reason"]:
             raise ValueError(f"{path}: {cells} needs a reason")
+        if only_recorded and cells["recorded"] != "yes":
+            continue
         quirks.update({(cells["product"], int(cells["sequence"]), step): cells["reason"] for step in range(int(first), int(last or first) + 1)})
     return quirks
 

@@ -15,7 +15,7 @@ def main() -> None:
     from tests.support.samples import first
 
     sample = first(12, range(1, SEQUENCES + 1))
-    deviations, quirks = compare(os.environ.get("NINES", str(ROOT / "build/release/nines")), HERE, sample), read_quirks(QUIRKS)
+    deviations, quirks = compare(os.environ.get("NINES", str(ROOT / "build/release/nines")), HERE, sample), read_quirks(QUIRKS, only_recorded=True)
     if not report(deviations, quirks):
         sys.exit("real clusters differ")
     if len({place[:2] for place in deviations}) != len(PROFILES) * len(sample):
