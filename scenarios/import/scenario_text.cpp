@@ -232,6 +232,12 @@ void settle_start(Deployment& deployment) {
 
 std::string file_and_line_of(const Place& place) { return place.file.empty() ? "" : fmt::format("{}:{}", basename_of(place.file), place.line); }
 
+// A mistyped name can lack a part that is safe to show, and the scenario accepts no empty entry.
+std::string name_of_unread(const UnreadSetting& setting) {
+  const std::string name = shown_name(setting.name, 120);
+  return name.empty() ? "a setting with a malformed name" : name;
+}
+
 // Only names are written, because a value may be a secret.
 void write_unread(Deployment& deployment, Page& page) {
   const auto is_large = [](const UnreadSetting& setting) { return setting.bearing == Bearing::large; };
@@ -240,7 +246,7 @@ void write_unread(Deployment& deployment, Page& page) {
   for (const Error& missing : deployment.missing) page.line("  - " + json_text("the values that " + file_and_line_of(missing.place) + " refers to"));
   for (const UnreadSetting& setting : deployment.unread) {
     if (!is_large(setting)) continue;
-    const std::string what = shown_name(setting.name, 120);
+    const std::string what = name_of_unread(setting);
     page.line("  - " + json_text(what), file_and_line_of(setting.place), setting.place);
     const std::string advice = setting.advice.empty() ? "" : "; " + setting.advice;
     deployment.warnings.push_back({setting.place, fmt::format("{} is not read{}", what, advice)});
@@ -250,7 +256,7 @@ void write_unread(Deployment& deployment, Page& page) {
   for (const UnreadSetting& setting : deployment.unread) {
     if (is_large(setting)) continue;
     const std::string where = setting.place.file.empty() ? "" : file_and_line_of(setting.place) + ' ';
-    page.line("", fmt::format("  {}{}", where, shown_name(setting.name, 120)), setting.place);
+    page.line("", fmt::format("  {}{}", where, name_of_unread(setting)), setting.place);
   }
 }
 

@@ -225,6 +225,10 @@ void BrokerProperties::add_variables(const Node& variables, const std::string& f
     const std::string name = text_below(variable, {"name"});
     if (const std::size_t equals = variable.text.find('='); equals != std::string::npos) {
       add_variable(variable.text.substr(0, equals), scalar_at(variable.text.substr(equals + 1), variable.place), from);
+    } else if (name.empty() && !variable.entries.empty()) {
+      add_value(PropertySource::variable, name, variable, from);
+      all_.back().label = "a variable without a name";
+      all_.back().obstacle = "each entry of env needs the key 'name'";
     } else if (const Node* value = variable.find("value"); value != nullptr) {
       add_variable(name, *value, from);
     } else if (variable.find("valueFrom") != nullptr) {

@@ -76,6 +76,20 @@ TEST(ClusterSettings, ThatCannotBeReadAreReported) {
               HasSubstr("the value of CAMUNDA_CLUSTER_SIZE is in another resource"));
 }
 
+// The import wrote an empty entry under `unread`, which made its scenario invalid.
+TEST(ClusterSettings, WithoutAUsableNameAreReportedWithTheirPlace) {
+  for (const std::string value : {"value: '5'", "valueFrom: {fieldRef: {fieldPath: metadata.name}}"}) {
+    const Imported imported = import_helm({"orchestration: {env: [{nmae: CAMUNDA_CLUSTER_SIZE, " + value + "}]}\n"});
+    EXPECT_THAT(imported.warnings, HasSubstr("a.yaml:1:23: a variable without a name is not read"));
+    EXPECT_EQ(imported.scenario.unread.size(), 1U) << value;
+  }
+  for (const std::string name : {"", ".", "_", "[]", " ", "://x", ": x", "=x", "_=x", "\\t"}) {
+    const Imported imported = import_helm({"orchestration: {env: [{name: \"" + name + "\", valueFrom: {secretKeyRef: {name: a, key: b}}}]}\n"});
+    EXPECT_EQ(imported.errors, "") << name;
+    EXPECT_THAT(imported.text, testing::Not(HasSubstr("- \"\""))) << name;
+  }
+}
+
 TEST(ClusterSettings, MustStartAsManyBrokersAsTheyExpect) {
   const Imported imported = import_helm({"orchestration: {env: [{name: CAMUNDA_CLUSTER_SIZE, value: 5}]}\n"});
   EXPECT_EQ(cluster_of(imported).brokers, 5);
