@@ -124,6 +124,11 @@ struct DrawnChange {
       for (const Node::Entry& entry : section.value.entries)
         if (entry.value.find("value") != nullptr && random() % 12 == 0) take(section.key, entry);
     }
+    // The copy must be valid without the settings, and `rebalance: step-down` needs priorities.
+    const Node* raft = extension.find("raft");
+    if (raft == nullptr || raft->find("rebalance") == nullptr) return;
+    if (const Node* priorities = raft->find("priorityElection"))
+      tree::put(*tree::entry(&copy, "raft"), "priorityElection", *priorities);
   }
 
   void take(const std::string& section, const Node::Entry& entry) {
