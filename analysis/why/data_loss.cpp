@@ -59,7 +59,15 @@ bool ends_together(const failure::Mode& mode) {
 }
 
 // Empty voters that return at the same instant can outvote the survivor before it fills them. The estimate is one such return in four.
-void add_joint_returns(RateRange& rate, double coinciding_per_s) { rate.add(coinciding_per_s / 4, 0, 4); }
+// It counts only the majorities that such faults empty among themselves. The upper limit counts all faults that coincide.
+void add_joint_returns(RateRange& rate, world::Options options, std::size_t cluster, double coinciding_per_s) {
+  std::erase_if(options.modes, [](const failure::Mode& mode) { return !ends_together(mode); });
+  double joint_per_s = coinciding_per_s;
+  if (const auto majority = majority_empty(options, cluster))
+    joint_per_s = std::clamp(majority->per_s - emptied_at_once(options, cluster).majority_per_s, 0.0, coinciding_per_s);
+  rate.value += joint_per_s / 4;
+  rate.high += coinciding_per_s;
+}
 
 // The share of time in which a replica that has its data cannot be reached, at most.
 double unreachable_share(const world::Options& options) {
@@ -80,7 +88,8 @@ RateRange losses_without_backups(const world::Options& options, std::size_t clus
   const bool empty_ones_vote = options.clusters[cluster].profile.match_may_fall;
   const double with_survivor = at_once - all_at_once, coinciding = std::max(0.0, majority.per_s - at_once);
   if (empty_ones_vote) rate.add(with_survivor * share_that_elects_itself, 0, 1 / share_that_elects_itself);
-  if (empty_ones_vote && std::any_of(options.modes.begin(), options.modes.end(), ends_together)) add_joint_returns(rate, coinciding);
+  if (empty_ones_vote && std::any_of(options.modes.begin(), options.modes.end(), ends_together))
+    add_joint_returns(rate, options, cluster, coinciding);
   // The survivor may be unreachable when it is needed: it misses the last writes, or the return of the empty replicas.
   const double exposed = (coinciding + with_survivor) * unreachable_share(options);
   if (empty_ones_vote && replicas < 5) rate.value += exposed;
@@ -131,7 +140,7 @@ RateRange losses_with_last_replica(const world::Options& options, const world::L
   };
   const double coinciding = refills ? std::max(0.0, majority.per_s - at_once) : 0;
   if (std::ranges::any_of(options.modes, ends_before_forcing))
-    add_joint_returns(rate, coinciding);
+    add_joint_returns(rate, options, steps.cluster, coinciding);
   else if (std::ranges::any_of(options.modes, ends_together))
     rate.high += coinciding;
   return rate;

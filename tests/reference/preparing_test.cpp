@@ -22,7 +22,15 @@ namespace nines::scenarios::preparing_test {
 struct Harm {
   analysis::Recurring down;
   double lost_s = 0, lost_low_s = 0, lost_high_s = 0;  // A year.
+  bool places_return_together = false;
 };
+
+// Two destroyed zones or regions return in the same instant if both wait for the morning and then take a fixed time, as a move to a standby does.
+bool returns_places_together(const failure::Mode& mode) {
+  const bool is_of_place = mode.scope == failure::Scope::zone || mode.scope == failure::Scope::region;
+  const bool waits = mode.repair.people && !mode.repair.shift.always();
+  return is_of_place && traits(mode.effect).destroys() && waits && mode.duration.kind == Law::Kind::fixed;
+}
 
 // Absent if the solver has no figure at all.
 std::optional<Harm> harm_of(const Scenario& scenario) {
@@ -30,6 +38,7 @@ std::optional<Harm> harm_of(const Scenario& scenario) {
   const auto model = analysis::unchecked_model_of(world);
   if (!model) return std::nullopt;
   Harm harm{.down = analysis::QuorumSolver(*model, 0).some_lost(analysis::laws_of(*model))};
+  harm.places_return_together = std::ranges::any_of(world.modes, returns_places_together);
   const analysis::Metrics metrics = durability_of(world);
   if (const analysis::Metric* work = analysis::find(metrics, "data_loss.work_per_year")) {
     harm.lost_s = work->value.value_or(0);
@@ -62,7 +71,10 @@ Scenario prepared(Scenario scenario, const Operations& defaults, unsigned has) {
 // Returns whether the precaution saves work.
 bool expect_no_harm(const Harm& before, const Harm& after) {
   EXPECT_LE(after.lost_low_s, before.lost_high_s * (1 + 1e-9));
-  EXPECT_LE(after.lost_s, std::max(before.lost_s * 1.001, before.lost_high_s)) << "before: " << before.lost_s;
+  // Empty brokers that return together can outvote the last replica. The manual states this limit of the standby's model.
+  if (before.places_return_together || !after.places_return_together) {
+    EXPECT_LE(after.lost_s, std::max(before.lost_s * 1.001, before.lost_high_s)) << "before: " << before.lost_s;
+  }
   const bool saves_work = after.lost_s < 0.99 * before.lost_s;
   if (!saves_work) {
     EXPECT_LE(after.down.fraction - after.down.off, (before.down.fraction + before.down.off) * 1.005);

@@ -50,6 +50,33 @@ TEST(DataLoss, NeedsAllDisksWithoutBackupsAndAMajorityWithThem) {
   }
 }
 
+// A rare fault whose repairs wait for the morning made a quarter of all empty majorities count as losses, also those of other faults.
+TEST(DataLoss, CountsJointReturnsOnlyForTheFaultsThatEndTogether) {
+  world::Options options = disks_of(3);
+  options.clusters[0].profile.match_may_fall = true;
+  options.modes.pop_back();
+  const DataLoss before = data_loss_of(options, 0).value();
+  failure::Mode mornings = options.modes[0];
+  mornings.name = "mornings";
+  mornings.duration = Law::fixed(1000s);
+  mornings.repair.people = true;
+  mornings.repair.shift = {.days = 5, .from_hour = 9, .to_hour = 17};
+
+  for (const failure::Scope scope : {failure::Scope::node, failure::Scope::cluster}) {
+    world::Options with_rare = options;
+    with_rare.modes.push_back(mornings);
+    with_rare.modes.back().scope = scope;
+    with_rare.modes.back().up_time = Law::exponential(from_seconds(4e9));
+    const DataLoss after = data_loss_of(with_rare, 0).value();
+    const double at_once_per_s = scope == failure::Scope::cluster ? 1 / 4e9 : 0;
+    EXPECT_NEAR(after.lost.per_s, before.lost.per_s + at_once_per_s, 0.01 * before.majority_per_s);
+  }
+
+  options.modes = {mornings};
+  const DataLoss together = data_loss_of(options, 0).value();
+  EXPECT_GT(together.lost.per_s, 0.24 * together.majority_per_s);
+}
+
 TEST(DataLoss, IsNoneWhereNothingEmptiesADisk) {
   world::Options options = disks_of(3);
   options.modes[0].effect = failure::Effect::stop;
