@@ -127,8 +127,7 @@ struct DrawnChange {
     // The copy must be valid without the settings, and `rebalance: step-down` needs priorities.
     const Node* raft = extension.find("raft");
     if (raft == nullptr || raft->find("rebalance") == nullptr) return;
-    if (const Node* priorities = raft->find("priorityElection"))
-      tree::put(*tree::entry(&copy, "raft"), "priorityElection", *priorities);
+    if (const Node* priorities = raft->find("priorityElection")) tree::put(*tree::entry(&copy, "raft"), "priorityElection", *priorities);
   }
 
   void take(const std::string& section, const Node::Entry& entry) {
