@@ -122,6 +122,12 @@ add_subdirectory(real/harness)
 add_subdirectory(real/clients)
 nines_tests(house nines_options Boost::headers)
 target_compile_options(tests_house PRIVATE -O2)   # These tests search every source file, which is slow without optimisation.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  # Boost.Xpressive 1.74 casts -1 to an enumeration. Clang 16 to 19 reject that unless this diagnostic is off.
+  include(CheckCXXCompilerFlag)
+  check_cxx_compiler_flag(-Wenum-constexpr-conversion NINES_CHECKS_ENUM_CASTS)
+  target_compile_options(tests_house PRIVATE $<$<BOOL:${NINES_CHECKS_ENUM_CASTS}>:-Wno-enum-constexpr-conversion>)
+endif()
 
 # Tests with planted bugs: planted/core.patch adds bugs to a copy of the Raft core, and the random tests of `nines fuzz` must find them. The copy's
 # folder comes first in the include path, so `#include "models/raft/..."` finds the copy.
