@@ -255,6 +255,12 @@ TEST(Sleep, MembersThatComeAndGoAreTheSameForTheSleeper) {
   RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
 }
 
+// The removed member is wanted again, but a one-way cut keeps it from joining. The sleeper counted it among those who hear the leader.
+TEST(Sleep, ARemovedMemberThatStillRunsHearsNoLeader) {
+  Sums sums;
+  expect_equal_digests(with_changing_members(16302), 16302, sums);
+}
+
 // Failure detectors, closed connections, short waits and timers that other members restart: with all kinds of faults, and with long quiet times.
 RandomWorld with_detection(std::uint64_t seed) {
   RandomWorld random = seeded::detecting_world(seed);

@@ -61,6 +61,7 @@ bool are_followers_steady(const Context& c, const View& view, const Quiet& bound
   const auto is_steady = [&](raft::Member m) {
     const raft::Core& core = view.cores[m];
     if (has(state.isolated, m)) return has(view.environment.paused, m) || is_isolated(c, view, m, state.leader);
+    if (!has(leader.configuration().members(), m)) return false;  // A removed member may still run, but it gets no heartbeats.
     if (has(state.unheard, m)) return core.listens_calmly(leader, now, now + bounds.most_delay);
     if (has(state.receivers, m)) return core.receives_calmly(leader, contact);
     if (has(state.lagging, m)) return core.waits_calmly(leader, now, contact, c.is_loaded());
