@@ -143,21 +143,29 @@ TEST(Sleep, CutsThatLastOneWayLeaveADigestThatEqualsTheOneThatNeverSlept) {
   RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
 }
 
+RandomWorld often_alone(std::uint64_t seed) {
+  RandomWorld random = seed % 2 == 0 ? seeded::detecting_world(seed) : random_world(seed);
+  if (seed % 5 == 0) testing_worlds::let_disks_fail(random, seed);
+  random = far_apart(random);
+  for (world::Cluster& cluster : random.options.clusters) cluster.profile.pre_vote = raft::PreVote::off;
+  const failure::Effect effect = seed % 3 == 0 ? failure::Effect::stop : failure::Effect::cut;
+  random.options.modes.push_back(testing_worlds::exponential_mode("alone", failure::Scope::node, effect, 150s, 200s));
+  random.options.horizon = 500s;
+  random.text += ", without pre-votes and often alone";
+  return random;
+}
+
 // Without pre-votes, members that are alone for minutes go through many terms, which a sleeper only counts.
 TEST(Sleep, CampaignsThatNobodyHearsAreTheSameForTheSleeper) {
   Sums sums;
   const std::uint64_t count = seeds(40);
-  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) {
-    RandomWorld random = seed % 2 == 0 ? seeded::detecting_world(seed) : random_world(seed);
-    if (seed % 5 == 0) testing_worlds::let_disks_fail(random, seed);
-    random = far_apart(random);
-    for (world::Cluster& cluster : random.options.clusters) cluster.profile.pre_vote = raft::PreVote::off;
-    const failure::Effect effect = seed % 3 == 0 ? failure::Effect::stop : failure::Effect::cut;
-    random.options.modes.push_back(testing_worlds::exponential_mode("alone", failure::Scope::node, effect, 150s, 200s));
-    random.options.horizon = 500s;
-    random.text += ", without pre-votes and often alone";
-    expect_equal_digests(random, seed, sums);
-  }
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed) expect_equal_digests(often_alone(seed), seed, sums);
+}
+
+// An empty append reused the slot of a lost one, and held up a heartbeat whose answer was lost too. The sleeper jumped to before that answer.
+TEST(Sleep, AnAppendThatReusesALostSlotHoldsUpHeartbeats) {
+  Sums sums;
+  expect_equal_digests(often_alone(6339), 6339, sums);
 }
 
 // A member loses power, and what it had not flushed, while it is cut off. It stays behind until the cut ends, which must not keep the others awake.

@@ -91,8 +91,16 @@ struct Traffic {
       });
     std::sort(all.begin(), all.end(), [](const Late& a, const Late& b) { return a.sent < b.sent; });
     Instant arrived = long_ago, answered = long_ago;
+    // While the slot of a late request may be reused, a request that is just as late can precede any other one.
+    Instant reused_until = long_ago;
+    Duration reused_request{0};
     for (Late& late : all) {
-      arrived = std::max(arrived, late.sent + late.request);
+      if (late.sent > reused_until) reused_request = 0ns;
+      if (late.reuse > 0ns && late.request > 0ns) {
+        reused_until = std::max(reused_until, late.sent + late.reuse);
+        reused_request = std::max(reused_request, late.request);
+      }
+      arrived = std::max(arrived, late.sent + std::max(late.request, reused_request));
       answered = std::max(answered, arrived + late.answer);
       late.request = arrived - late.sent;
       late.answer = answered - arrived;
