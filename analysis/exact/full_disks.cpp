@@ -19,8 +19,6 @@ namespace {
 
 constexpr double endless_s = std::numeric_limits<double>::infinity();
 
-double faults_per_s(const failure::Mode& mode) { return 1 / (mode.up_time.sample_mean_s() + world::mean_repair_s(mode)); }
-
 Quantiles waits_for_hours(const failure::Mode& mode) {
   return mode.repair.people && !mode.repair.shift.always() ? time_of_steps(mode.repair.shift, {}) : Quantiles{0.0};
 }
@@ -31,7 +29,8 @@ double queue_time_s(const failure::Mode& mode, const std::vector<failure::Mode>&
   double sum = 0;
   for (const failure::Mode& other : modes)
     if (!mode.repair.crew.empty() && other.repair.crew == mode.repair.crew)
-      sum += static_cast<double>(failure::elements_of(site, other).size()) * faults_per_s(other) * other.duration.mean_square_s2() / 2 / mode.repair.crews;
+      sum += static_cast<double>(failure::elements_of(site, other).size()) * world::faults_per_s(other) * other.duration.mean_square_s2() / 2 /
+             mode.repair.crews;
   return sum;
 }
 
@@ -53,7 +52,7 @@ std::string free_name(const std::vector<failure::Mode>& modes) {
 FullDisks::FullDisks(const world::Options& options, std::size_t cluster) : options_(options), exporter_(world::exporter_of(options, cluster)) {
   if (exporter_ == nullptr) return;
   for (const failure::Mode& mode : options.services.exporter_modes) {
-    const double per_s = faults_per_s(mode);
+    const double per_s = world::faults_per_s(mode);
     const bool queues = mode.repair.parts || !mode.repair.crew.empty();
     const double queue_s = queues ? queue_time_s(mode, options.services.exporter_modes, world::site_of(options)) : 0;
     sources_.push_back({.mode = &mode, .waits = waits_for_hours(mode), .queue_s = queue_s, .per_s = per_s, .mean = per_s, .every = per_s});
@@ -84,7 +83,7 @@ void FullDisks::add_storage_faults(const world::Options& options) {
         source.mean += writing * per_s;
         source.every += std::ceil(writing) * per_s;
       };
-      const double per_s = faults_per_s(mode), grows = mode.escalation ? mode.escalation->probability : 0;
+      const double per_s = world::faults_per_s(mode), grows = mode.escalation ? mode.escalation->probability : 0;
       for (const failure::Element& element : failure::elements_of(site, mode)) {
         add(element, per_s * (1 - grows));
         if (grows > 0) add(failure::enclosing(site, element, mode.escalation->to), per_s * grows);

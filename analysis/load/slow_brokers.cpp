@@ -128,35 +128,22 @@ class SlowCluster {
   const SlowLoad& load_;
 };
 
-void scale(SlowBrokers& one, double factor) {
-  for (double* share : {&one.failed, &one.slowed, &one.delayed}) *share *= factor;
-}
+// The first of the places at which the most partitions wait.
+auto worst_of(const std::vector<SlowFaults::Place>& places) { return std::ranges::max_element(places, {}, &SlowFaults::Place::of_partitions); }
 
-// Sums up faults of one mode that hit the same kind of place.
-std::vector<SlowBrokers> over_the_years(const SlowCluster& cluster, const failure::Mode& mode, const std::vector<world::Consequence>& faults) {
-  const world::Consequence* worst = nullptr;
-  double most = 0, of_partitions = 0, of_clients = 0;  // The last two are shares of all commands.
+SlowFaults examine(const SlowCluster& cluster, const failure::Mode& mode, const std::vector<world::Consequence>& faults) {
+  SlowFaults out;
   std::size_t most_members = 0;
   for (const world::Consequence& fault : faults) {
-    const double hit = SlowCluster::share_with_leader(cluster.waiting_for(fault.brokers, mode));
-    const double time = fault.per_s * world::mean_repair_s(mode);
-    of_partitions += time * hit;
-    of_clients += time * cluster.share_of_clients(fault.brokers.size());
-    if (hit > most) worst = &fault;
-    most = std::max(most, hit);
+    out.places.push_back({.of_faults = fault.share,
+                          .of_partitions = SlowCluster::share_with_leader(cluster.waiting_for(fault.brokers, mode)),
+                          .of_clients = cluster.share_of_clients(fault.brokers.size())});
     most_members = std::max(most_members, fault.brokers.size());
   }
-  std::vector<SlowBrokers> all;
-  if (worst != nullptr) all.push_back(cluster.during(worst->brokers, mode));
-  if (cluster.delays_own_clients(mode) && most_members > 0) {
-    SlowBrokers own = cluster.of_own_clients(most_members, mode);
-    // The clients of a slow leader count only once, with their longer wait.
-    if (worst != nullptr && all.front().slowed > 0) of_partitions *= 1 - cluster.share_of_clients(worst->brokers.size());
-    scale(own, std::min(1.0, of_clients) / cluster.share_of_clients(most_members));
-    all.push_back(own);
-  }
-  if (worst != nullptr) scale(all.front(), std::min(1.0, of_partitions) / most);
-  return all;
+  if (const auto worst = worst_of(out.places); worst->of_partitions > 0)
+    out.waiting = cluster.during(faults[static_cast<std::size_t>(worst - out.places.cbegin())].brokers, mode);
+  if (cluster.delays_own_clients(mode) && most_members > 0) out.own_clients = cluster.of_own_clients(most_members, mode);
+  return out;
 }
 
 bool changes_commands(const failure::Mode& mode, const workload::Replication& how) {
@@ -166,8 +153,8 @@ bool changes_commands(const failure::Mode& mode, const workload::Replication& ho
 
 }  // namespace
 
-std::vector<SlowBrokers> slow_brokers(const world::Options& world, std::size_t cluster, const workload::Deployment& deployment, const SlowLoad& load) {
-  std::vector<SlowBrokers> all;
+std::vector<SlowFaults> slow_faults(const world::Options& world, std::size_t cluster, const workload::Deployment& deployment, const SlowLoad& load) {
+  std::vector<SlowFaults> all;
   if (load.per_s <= 0 || !std::isfinite(load.usual.p99_s) || load.usual.p50_s <= 0) return all;
   const SlowCluster slow(world, cluster, deployment, load);
   for (std::size_t m = 0; m < world.modes.size(); ++m) {
@@ -176,7 +163,34 @@ std::vector<SlowBrokers> slow_brokers(const world::Options& world, std::size_t c
     std::vector<world::Consequence> small, grown;
     for (world::Consequence& fault : world::Consequences(world, cluster).of(mode)) (fault.is_grown ? grown : small).push_back(std::move(fault));
     for (const auto* faults : {&small, &grown})
-      for (const SlowBrokers& sum : over_the_years(slow, mode, *faults)) all.emplace_back(sum).mode = m;
+      if (!faults->empty()) all.emplace_back(examine(slow, mode, *faults)).mode = m;
+  }
+  return all;
+}
+
+std::vector<SlowBrokers> over_the_years(std::span<const SlowFaults> faults, std::span<const failure::Mode> modes) {
+  std::vector<SlowBrokers> all;
+  for (const SlowFaults& kind : faults) {
+    const double per_s = world::faults_per_s(modes[kind.mode]), repair_s = world::mean_repair_s(modes[kind.mode]);
+    double of_partitions = 0, of_clients = 0;  // Shares of all commands.
+    double most_clients = 0;
+    for (const SlowFaults::Place& place : kind.places) {
+      const double time = per_s * place.of_faults * repair_s;
+      of_partitions += time * place.of_partitions;
+      of_clients += time * place.of_clients;
+      most_clients = std::max(most_clients, place.of_clients);
+    }
+    const auto add = [&](SlowBrokers one, double factor) {
+      for (double* share : {&one.failed, &one.slowed, &one.delayed}) *share *= factor;
+      all.emplace_back(one).mode = kind.mode;
+    };
+    if (kind.waiting) {
+      const SlowFaults::Place& worst = *worst_of(kind.places);
+      // The clients of a slow leader count only once, with their longer wait.
+      if (kind.own_clients && kind.waiting->slowed > 0) of_partitions *= 1 - worst.of_clients;
+      add(*kind.waiting, std::min(1.0, of_partitions) / worst.of_partitions);
+    }
+    if (kind.own_clients) add(*kind.own_clients, std::min(1.0, of_clients) / most_clients);
   }
   return all;
 }

@@ -24,7 +24,7 @@ struct SlowLoad {
   double free_share = 0;              // See clients::Rules.
 };
 
-// The shares are of all commands of the years.
+// The shares are of all commands of the years. In SlowFaults, they are of the commands during one fault.
 struct SlowBrokers {
   std::size_t mode = 0;
   double failed = 0;   // They are rejected, or time out.
@@ -34,9 +34,24 @@ struct SlowBrokers {
   double p99_s = 0;    // Of all commands while such a fault lasts. Infinite if queues grow without end.
 };
 
-// A mode has one entry for the partitions that wait for its brokers, and one for the clients of these brokers if they
-// wait too. Its faults that grow have their own. Empty if the healthy cluster does not sustain the load.
-std::vector<SlowBrokers> slow_brokers(const world::Options& world, std::size_t cluster, const workload::Deployment& deployment, const SlowLoad& load);
+// The faults of one mode that hit the same kind of place, while they last. Nothing here depends on how often they occur or how long they last.
+struct SlowFaults {
+  struct Place {
+    double of_faults = 0;      // See world::Consequence::share.
+    double of_partitions = 0;  // The share that waits for its brokers.
+    double of_clients = 0;     // The share that is connected to its brokers.
+  };
+  std::size_t mode = 0;
+  std::vector<Place> places{};
+  std::optional<SlowBrokers> waiting{};      // During the fault for which the most partitions wait.
+  std::optional<SlowBrokers> own_clients{};  // During the fault with the most brokers, if their clients wait too.
+};
+
+// A mode has a second entry for its faults that grow. Empty if the healthy cluster does not sustain the load.
+std::vector<SlowFaults> slow_faults(const world::Options& world, std::size_t cluster, const workload::Deployment& deployment, const SlowLoad& load);
+
+// Weighs `waiting` and `own_clients` by the rates and durations of these modes.
+std::vector<SlowBrokers> over_the_years(std::span<const SlowFaults> faults, std::span<const failure::Mode> modes);
 
 // The time within which this share of the answered commands is done, if some of them are slowed.
 double quantile_with(const Latency& usual, std::span<const SlowBrokers> slow, double share);

@@ -253,13 +253,14 @@ Consequence Consequences::of(const failure::Element& element, const failure::Mod
 
 std::vector<Consequence> Consequences::of(const failure::Mode& mode) const {
   std::vector<Consequence> all;
-  const double per_s = 1 / (mode.up_time.sample_mean_s() + mean_repair_s(mode));
+  const double per_s = faults_per_s(mode);
   for (const failure::Element& origin : failure::elements_of(site_, mode)) {
     const auto add = [&](const failure::Element& element, double share) {
       if (share <= 0) return;
       Consequence fault = of(element, mode);
       if (fault.by == RecoveryBy::nothing) return;
       fault.per_s = per_s * share;
+      fault.share = share;
       fault.is_grown = element != origin && share < 1;  // A fault that always grows is a fault of the larger element.
       all.push_back(std::move(fault));
     };

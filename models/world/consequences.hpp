@@ -37,6 +37,7 @@ struct PartitionCounts {
 struct Consequence {
   failure::Element element;
   double per_s = 0;                      // How often this fault occurs. Only set for the faults of a mode.
+  double share = 1;                      // Of the mode's faults_per_s(). Less than 1 if only some of its faults grow.
   bool is_grown = false;                 // It began on a smaller element.
   std::vector<std::uint32_t> brokers{};  // The cluster's brokers inside the element, ascending. For a pair, those of its first side.
   PartitionCounts partitions{};          // A fault that takes no broker away counts the primaries and the other replicas that it slows down.
@@ -95,6 +96,9 @@ class Consequences {
   std::vector<RegionId> regions_;                          // Those with replicas, ascending.
   std::vector<Replica> controllers_;                       // Empty for Raft.
 };
+
+// How often the mode hits one of its elements.
+inline double faults_per_s(const failure::Mode& mode) { return 1 / (mode.up_time.sample_mean_s() + mean_repair_s(mode)); }
 
 // Whether a broker comes back from such a fault without its data.
 inline bool empties_disks(failure::Effect effect, const Cluster& cluster) {

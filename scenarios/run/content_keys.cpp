@@ -1,11 +1,9 @@
 #include "scenarios/run/content_keys.hpp"
 
 #include "analysis/exact/content.hpp"
-#include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/kind.hpp"
 #include "analysis/stats/provenance.hpp"
 #include "analysis/why/impact/impact.hpp"
-#include "models/world/recovery_times.hpp"
 #include "models/world/slowdown.hpp"
 #include "scenarios/run/figures/capacity_evidence.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -67,14 +65,15 @@ std::string load_content(const Scenario& scenario, const world::Options& world) 
     const Cluster& cluster = scenario.clusters[c];
     content.add(cluster.name, deployment_of(scenario, world, c), demand_of(cluster), std::string(command_words(cluster)));
     content.add(cluster.flow.requests.kind, cluster.flow.requests.target, cluster.costs.least_carried, cluster.costs.most_carried,
-                cluster.calibration.has_value(), most_measured_per_s(cluster), analysis::FullDisks(world, c).throttled_share());
+                cluster.calibration.has_value(), most_measured_per_s(cluster));
     if (const auto fastest = fastest_deployment(scenario, world, c)) content.add(*fastest);
   }
   for (const failure::Change& slow : world::kinds_of_slowdowns(world)) content.add(slow.element.scope, slow.effect, slow.extra_delay, slow.loss);
-  for (const failure::Mode& mode : world.modes) {
+  for (std::size_t m = 0; m < world.modes.size(); ++m) {
+    const failure::Mode& mode = world.modes[m];
     if (!traits(mode.effect).slows_brokers()) continue;
     const failure::Escalation grows = mode.escalation.value_or(failure::Escalation{});
-    content.add(mode.up_time.sample_mean_s(), world::mean_repair_s(mode), mode.pools, grows.to, grows.probability);
+    content.add(m, mode.scope, mode.pools, grows.to, grows.probability);
     for (const Cluster& cluster : scenario.clusters) {
       const workload::Load clients = default_load(cluster);
       content.add(client_rules_of(cluster).free_share);

@@ -36,6 +36,7 @@ class ExactPoints {
     std::uint64_t points = 0;  // Answered points.
     std::uint64_t kinds = 0;   // Kinds whose gaps were measured.
     std::uint64_t worlds = 0;  // Worlds that were solved. Points with the same world differ only in prices and machines.
+    std::uint64_t loads = 0;   // Calculations of capacity and latency. Points that differ only in fault rates share one.
   };
   Counts counts() const;
 

@@ -57,7 +57,7 @@ SharesByMode with_slow_brokers(SharesByMode shares, const Evaluation& evaluation
   const world::Options& world = evaluation.world();
   if (!slows_brokers(world)) return shares;
   const workload::Deployment deployment = deployment_of(evaluation.scenario(), world, cluster);
-  for (const analysis::SlowBrokers& slow : slow_figures(evaluation.scenario(), world, cluster, deployment).modes)
+  for (const analysis::SlowBrokers& slow : slow_study(evaluation.scenario(), world, cluster, deployment).figures(world).modes)
     if (slow.failed > 0) shares[world.modes[slow.mode].name] += slow.failed;
   return shares;
 }

@@ -154,7 +154,7 @@ struct KeptRecord {
   }
 };
 
-// The load metrics that all points with the same load on the same machines share.
+// The load metrics that all points with the same load on the same machines share, whatever their fault rates.
 struct Carried {
   LoadAnswer answer;
   std::size_t size = 0;
@@ -266,7 +266,9 @@ std::shared_ptr<const LoadAnswer> SharedWork::load(const Question& question) {
   const auto carried = memory_->loads.get(digest_of(content), [&] {
     return std::make_shared<const Carried>(Carried{LoadAnswer(*question.scenario, question.world), 2 * content.size()});
   });
-  return {carried, &carried->answer};
+  auto answer = std::make_shared<LoadAnswer>(carried->answer);
+  answer->weigh_faults(question.world);
+  return answer;
 }
 
 std::shared_ptr<const FaultImpacts> SharedWork::impacts(const Question& question) {
@@ -290,7 +292,7 @@ Done SharedWork::simulate(const Question& question, const Work& work, const Merg
 }
 
 ExactPoints::Counts SharedWork::counts() const {
-  return {.points = memory_->worlds.asked(), .kinds = memory_->kinds.made(), .worlds = memory_->worlds.made()};
+  return {.points = memory_->worlds.asked(), .kinds = memory_->kinds.made(), .worlds = memory_->worlds.made(), .loads = memory_->loads.made()};
 }
 
 }  // namespace nines::scenarios

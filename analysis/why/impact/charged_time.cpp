@@ -8,12 +8,11 @@
 
 #include "analysis/why/impact/impact.hpp"
 #include "analysis/why/impact/stopped_load.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/full_disks.hpp"
 
 namespace nines::analysis {
 namespace {
-
-double faults_per_s(const failure::Mode& mode) { return 1 / (mode.up_time.sample_mean_s() + world::mean_repair_s(mode)); }
 
 // A rolling update counts as one planned stop of each broker.
 double failed_by_planned_work(world::Options world, std::size_t cluster) {
@@ -23,7 +22,7 @@ double failed_by_planned_work(world::Options world, std::size_t cluster) {
   const std::vector<std::vector<ClientImpact>> impacts = impacts_of(plan, cluster, {});
   double failed = 0;
   for (std::size_t m = 0; m < world.modes.size(); ++m)
-    for (const ClientImpact& impact : impacts[m]) failed += faults_per_s(world.modes[m]) * impact.places * impact.failed_s();
+    for (const ClientImpact& impact : impacts[m]) failed += world::faults_per_s(world.modes[m]) * impact.places * impact.failed_s();
   return failed;
 }
 
@@ -84,8 +83,8 @@ void ChargedTime::add_full_disks(const world::Options& world, std::size_t cluste
     if (!mode.repair.people || mode.repair.shift.always()) continue;
     const world::Cases repaired = world::repair_cases(mode);
     const world::Cases full = world::shorter_of(repaired, world::Cases(seconds(exporter->fills_after), repaired.size()));
-    waiting_ += faults_per_s(mode) * world::mean_of(repaired - full);
-    waiting_within_ += faults_per_s(mode) * world::mean_of(world::part_within(hours, repaired) - world::part_within(hours, full));
+    waiting_ += world::faults_per_s(mode) * world::mean_of(repaired - full);
+    waiting_within_ += world::faults_per_s(mode) * world::mean_of(world::part_within(hours, repaired) - world::part_within(hours, full));
   }
 }
 

@@ -266,9 +266,6 @@ void subtract_throttling(double share, Metric& met) {
 }  // namespace
 
 LoadAnswer::LoadAnswer(const Scenario& scenario, const world::Options& world) {
-  const analysis::RepairTimes repairs(world);
-  longest_s_ = seconds(repairs.longest());
-  longest_words_ = analysis::human_time(longest_s_, 2) + (repairs.longest_mode().empty() ? "" : " (mean repair of " + repairs.longest_mode() + ")");
   const std::vector<failure::Change> slow = world::kinds_of_slowdowns(world);
   std::size_t partitions = 0;
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
@@ -281,8 +278,6 @@ LoadAnswer::LoadAnswer(const Scenario& scenario, const world::Options& world) {
     if (may_be_too_slow) carried = workload::Carried::sometimes;
     Metrics others{most_measured(prefix, scenario.clusters[c])};
     add_latency(prefix, scenario.clusters[c], deployment, demand, others);
-    const SlowFigures slow_brokers = slow_figures(scenario, world, c, deployment);
-    slow_brokers.put_latencies(prefix, others);
     clusters_.push_back({.prefix = prefix,
                          .solved = solve(scenario, world, c, deployment, prefix),
                          .others = std::move(others),
@@ -292,11 +287,25 @@ LoadAnswer::LoadAnswer(const Scenario& scenario, const world::Options& world) {
                          .worst_per_s = worst,
                          .integrates = deployment.partitions.size() <= most_integrated,
                          .may_be_too_slow = may_be_too_slow,
-                         .throttled_share = analysis::FullDisks(world, c).throttled_share(),
                          .command_bytes = command_bytes_of(scenario.clusters[c]),
-                         .slow_failed = slow_brokers.sum(&analysis::SlowBrokers::failed),
-                         .slow_delayed = slow_brokers.sum(&analysis::SlowBrokers::delayed)});
+                         .slow = std::make_shared<const SlowStudy>(slow_study(scenario, world, c, deployment))});
     partitions += deployment.partitions.size();
+  }
+  weigh_faults(world);
+}
+
+void LoadAnswer::weigh_faults(const world::Options& world) {
+  const analysis::RepairTimes repairs(world);
+  longest_s_ = seconds(repairs.longest());
+  longest_words_ = analysis::human_time(longest_s_, 2) + (repairs.longest_mode().empty() ? "" : " (mean repair of " + repairs.longest_mode() + ")");
+  for (std::size_t c = 0; c < clusters_.size(); ++c) {
+    Cluster& cluster = clusters_[c];
+    const SlowFigures slow = cluster.slow->figures(world);
+    cluster.with_slow = cluster.others;
+    slow.put_latencies(cluster.prefix, cluster.with_slow);
+    cluster.throttled_share = analysis::FullDisks(world, c).throttled_share();
+    cluster.slow_failed = slow.sum(&analysis::SlowBrokers::failed);
+    cluster.slow_delayed = slow.sum(&analysis::SlowBrokers::delayed);
   }
 }
 
@@ -343,7 +352,7 @@ void LoadAnswer::put_into(Metrics& metrics) const {
     }
     for (Metric& metric : mine)
       if (metric.name == cluster.prefix + named::demand_met) subtract_throttling(cluster.throttled_share, metric);
-    mine.insert(mine.end(), cluster.others.begin(), cluster.others.end());
+    mine.insert(mine.end(), cluster.with_slow.begin(), cluster.with_slow.end());
     if (cluster.command_bytes > 0) add_bytes(cluster.command_bytes, mine);
     analysis::add_to_cluster(metrics, cluster.prefix, std::move(mine));
   }

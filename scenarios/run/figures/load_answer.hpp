@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -15,9 +16,13 @@
 
 namespace nines::scenarios {
 
+struct SlowStudy;
+
 class LoadAnswer {
  public:
   LoadAnswer(const Scenario& scenario, const world::Options& world);
+  // Takes the rates and durations of faults from `world`, which must not differ in anything else that the load depends on.
+  void weigh_faults(const world::Options& world);
 
   void add(const world::Record& record);  // Records must be added in order of their replication index.
 
@@ -45,10 +50,13 @@ class LoadAnswer {
     double demand_per_s = 0;
     workload::Carried carried = workload::Carried::sometimes;  // Whether the demand is carried while all partitions are writable.
     double worst_per_s = 0;                                    // The throughput in the worst state that was examined.
-    bool integrates = true;                    // False for many partitions, where recalculating the capacity at every change takes too long.
-    bool may_be_too_slow = false;              // Only slow links or disks can keep it from carrying the demand.
+    bool integrates = true;        // False for many partitions, where recalculating the capacity at every change takes too long.
+    bool may_be_too_slow = false;  // Only slow links or disks can keep it from carrying the demand.
+    double command_bytes = 0;      // Above 0, each throughput is also given in bytes.
+    std::shared_ptr<const SlowStudy> slow;
+    // weigh_faults() sets the following members.
+    analysis::Metrics with_slow{};             // `others`, including the latencies of slow brokers.
     double throttled_share = 0;                // Of time, while exports have stopped.
-    double command_bytes = 0;                  // Above 0, each throughput is also given in bytes.
     double slow_failed = 0, slow_delayed = 0;  // Shares of all commands, because a broker's disk or CPU is slow.
   };
   std::vector<Cluster> clusters_;

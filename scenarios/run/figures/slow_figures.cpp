@@ -69,7 +69,7 @@ void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& me
     metrics.back().detail = analysis::significant(100 * hit, 2) + " % of the commands";
 }
 
-SlowFigures slow_figures(const Scenario& scenario, const world::Options& world, std::size_t cluster, const workload::Deployment& deployment) {
+SlowStudy slow_study(const Scenario& scenario, const world::Options& world, std::size_t cluster, const workload::Deployment& deployment) {
   const Cluster& own = scenario.clusters[cluster];
   const double demand = demand_of(own);
   if (demand <= 0 || !slows_brokers(world)) return {};
@@ -84,7 +84,7 @@ SlowFigures slow_figures(const Scenario& scenario, const world::Options& world, 
                                 .usual = {demand, usual.p50_s, usual.p50_s, usual.p90_s, usual.p99_s},
                                 .state_fsyncs = clients.state_fsyncs,
                                 .free_share = client_rules_of(own).free_share};
-  return {load.usual, analysis::slow_brokers(world, cluster, deployment, load)};
+  return {load.usual, analysis::slow_faults(world, cluster, deployment, load)};
 }
 
 void add_slow_requests(const std::string& prefix, double failed, double delayed, analysis::Metrics& metrics) {

@@ -23,7 +23,15 @@ struct SlowFigures {
   void put_latencies(const std::string& prefix, analysis::Metrics& metrics) const;
 };
 
-SlowFigures slow_figures(const Scenario& scenario, const world::Options& world, std::size_t cluster, const workload::Deployment& deployment);
+// What SlowFigures needs apart from the rates and durations of the faults. It takes almost all of the time.
+struct SlowStudy {
+  analysis::Latency usual{};
+  std::vector<analysis::SlowFaults> faults{};
+
+  SlowFigures figures(const world::Options& world) const { return {usual, analysis::over_the_years(faults, world.modes)}; }
+};
+
+SlowStudy slow_study(const Scenario& scenario, const world::Options& world, std::size_t cluster, const workload::Deployment& deployment);
 
 // Moves requests.succeeded and requests.delayed of one cluster by these shares, if `metrics` has them.
 void add_slow_requests(const std::string& prefix, double failed, double delayed, analysis::Metrics& metrics);

@@ -1,4 +1,8 @@
 // Slow disks and CPUs in the requests and the latency of `nines run`, against the simulation of single commands.
+#include <algorithm>
+#include <random>
+#include <set>
+
 #include <gtest/gtest.h>
 
 #include <fmt/format.h>
@@ -8,6 +12,7 @@
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/slow_figures.hpp"
 #include "scenarios/run/request_losses.hpp"
+#include "scenarios/run/shared_work.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
@@ -42,7 +47,7 @@ incidents: {{one: {{length: 310s, script: [{{at: 5s, fault: sick, on: leader, fo
 
 SlowFigures figures_of(const Scenario& scenario) {
   const world::Options world = to_world(scenario);
-  return slow_figures(scenario, world, 0, deployment_of(scenario, world, 0));
+  return slow_study(scenario, world, 0, deployment_of(scenario, world, 0)).figures(world);
 }
 
 constexpr const char* one_partition = "profile: camunda-8.8, partitions: 1, load: {processInstances: 50/s}";
@@ -123,6 +128,35 @@ TEST(SlowBrokers, DesignsWithOtherRatesShareNoFigures) {
     return evaluator.evaluate(scenario, {.effort = Request::Effort::ranking}).metric(0, "latency.p99").value().value.value();
   };
   EXPECT_GT(p99("90%"), 2 * p99("99.99%"));
+}
+
+// The figures on load, beside figures on requests that slow brokers can move.
+analysis::Metrics figures_of(const LoadAnswer& load) {
+  analysis::Metrics metrics;
+  for (const char* name : {"requests.succeeded", "requests.delayed"})
+    metrics.push_back({.name = name, .value = 0.5, .low = 0.5, .high = 0.5, .unit = "1", .method = {}});
+  load.put_into(metrics);
+  return metrics;
+}
+
+TEST(SlowBrokers, SharedFiguresOnLoadAreThoseOfTheDesignAlone) {
+  SharedWork shared({}, 1, ExactPoints::most_bytes);
+  std::mt19937_64 random(1);
+  const auto one_of = [&](std::initializer_list<const char*> all) { return std::string(std::data(all)[random() % all.size()]); };
+  std::set<std::string> shapes;
+  for (int draw = 0; draw < 100; ++draw) {
+    const std::string cluster = one_of({one_partition, "profile: etcd-3.6, partitions: 1, load: {appends: 50/s}"});
+    const std::string effect = one_of({"effect: slow-disk, extraDelay: 20ms", "effect: slow-disk, extraDelay: 300ms", "effect: slow-cpu, loss: 60%"}) +
+                               one_of({"", ", escalates: {to: region, probability: 30%}"});
+    Scenario scenario = read(
+        cluster, effect, {{"faults.sick.availability", one_of({"90%", "99%", "99.99%"})}, {"faults.sick.duration", one_of({"5min", "1h", "9h"})}});
+    const bool is_reversed = random() % 2 == 0;
+    if (is_reversed) std::ranges::reverse(scenario.faults);
+    shapes.insert(fmt::format("{} {} {}", cluster, effect, is_reversed));
+    const Question question{.scenario = &scenario, .world = to_world(scenario), .provenance = {}};
+    EXPECT_EQ(figures_of(*shared.load(question)), figures_of(LoadAnswer(scenario, question.world))) << "draw " << draw;
+  }
+  EXPECT_EQ(shared.counts().loads, shapes.size()) << "rates and durations of faults need no new calculation";
 }
 
 }  // namespace slow_brokers_test
