@@ -19,6 +19,9 @@ bool at_least_faster(std::string ours, std::string peer, double bound);
 // Declares that `ours` completes at least `bound` of its events (years, ...) in a standard second: see README.md.
 bool at_least_per_second(std::string ours, double bound, std::string_view unit);
 
+// Leaves the benchmarks whose names start with `prefix` out of all rounds but the first. Their checksums are still compared.
+bool run_once(std::string_view prefix);
+
 // Every benchmark ends with this: how many events its timed part held, and the checksum that must be equal for all benchmarks whose
 // names start with the same two parts ("phold/64").
 void report(benchmark::State& state, std::uint64_t events, std::uint64_t checksum);

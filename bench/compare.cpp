@@ -1,4 +1,4 @@
-// The program of all benchmarks. `nines_bench` runs every benchmark five times, interleaved, and prints each declared ratio beside its
+// The program of all benchmarks. `nines_bench` runs the benchmarks five times, interleaved, and prints each declared ratio beside its
 // bound; it exits with 1 when a bound is missed or when two programs of one workload disagree. With any --benchmark_* option it is an
 // ordinary Google Benchmark program.
 #include <algorithm>
@@ -30,6 +30,12 @@ struct Bound {
 std::vector<Bound>& bounds() {
   static std::vector<Bound> all;
   return all;
+}
+
+// Selects the benchmarks of the later rounds. A leading minus sign makes Google Benchmark leave out what matches.
+std::string& later_filter() {
+  static std::string filter;
+  return filter;
 }
 
 // Names may carry Google Benchmark's suffixes: "phold/64/iterations:1/process_time".
@@ -88,7 +94,7 @@ class Keeper : public benchmark::BenchmarkReporter {
 int compare(int rounds) {
   Keeper keeper;
   for (int round = 0; round < rounds; ++round) {
-    benchmark::RunSpecifiedBenchmarks(&keeper);
+    benchmark::RunSpecifiedBenchmarks(&keeper, round == 0 ? std::string() : later_filter());
     std::fprintf(stderr, "round %d of %d\n", round + 1, rounds);
   }
   int failures = 0;
@@ -165,6 +171,10 @@ bool at_least_faster(std::string ours, std::string peer, double bound) {
 }
 bool at_least_per_second(std::string ours, double bound, std::string_view unit) {
   bounds().push_back({Bound::Kind::per_second, std::move(ours), std::string(unit), bound});
+  return true;
+}
+bool run_once(std::string_view prefix) {
+  later_filter().append(later_filter().empty() ? "-^" : "|^").append(prefix);
   return true;
 }
 

@@ -63,9 +63,9 @@ bool declare() {
     const std::string name = add_pair(scenario);
     at_least_faster(name, name + "/plain", 10);
   }
-  // The generated scenarios take minutes, so they run only on request.
+  // The generated scenarios take minutes, so they run only on request, and only once.
   for (int number = 1; number <= 20 && std::getenv("NINES_WHOLE_SAMPLES") != nullptr; ++number) add_pair("drawn-" + std::to_string(number));
-  return true;
+  return run_once("episodes/drawn-");
 }
 const bool declared = declare();
 
