@@ -8,6 +8,7 @@
 #include "scenarios/run/figures/capacity_evidence.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -67,24 +68,18 @@ std::string load_content(const Scenario& scenario, const world::Options& world) 
     content.add(cluster.flow.requests.kind, cluster.flow.requests.target, cluster.costs.least_carried, cluster.costs.most_carried,
                 cluster.calibration.has_value(), most_measured_per_s(cluster));
     if (const auto fastest = fastest_deployment(scenario, world, c)) content.add(*fastest);
+    const workload::Load clients = default_load(cluster);
+    content.add(cluster.profile_name, cluster.measured.source, cluster.load.kind, command_bytes_of(cluster), client_rules_of(cluster).free_share);
+    content.add(clients.routing, clients.timeout, clients.retries.deadline, clients.state_fsyncs);
   }
-  for (const failure::Change& slow : world::kinds_of_slowdowns(world)) content.add(slow.element.scope, slow.effect, slow.extra_delay, slow.loss);
+  std::vector<failure::Mode> slow;
   for (std::size_t m = 0; m < world.modes.size(); ++m) {
-    const failure::Mode& mode = world.modes[m];
-    if (!traits(mode.effect).slows_brokers()) continue;
-    const failure::Escalation grows = mode.escalation.value_or(failure::Escalation{});
-    content.add(m, mode.scope, mode.pools, grows.to, grows.probability);
-    for (const Cluster& cluster : scenario.clusters) {
-      const workload::Load clients = default_load(cluster);
-      content.add(client_rules_of(cluster).free_share);
-      content.add(clients.timeout, clients.retries.deadline, clients.state_fsyncs.value_or(-1), cluster.profile.election_timeout,
-                  cluster.profile.hung_disk_stops_heartbeats);
-    }
+    if (!world::is_slowdown(world.modes[m].effect)) continue;
+    content.add(m);
+    failure::Mode& mode = slow.emplace_back(world.modes[m]);
+    mode.up_time = mode.duration = {};  // LoadAnswer::weigh_faults() applies them.
   }
-  for (const world::RegionFailover& failover : world.failovers) content.add(failover.cluster);
-  for (const topology::Zone& zone : world.topology.zones) content.add(zone.name);
-  for (const topology::Region& region : world.topology.regions) content.add(region.name);
-  return content.take();
+  return content.take() + analysis::content_of(world, slow);
 }
 
 std::string impact_content(const Scenario& scenario, const world::Options& world) {
