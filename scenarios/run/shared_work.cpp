@@ -244,7 +244,7 @@ struct SharedWork::Memory {
 SharedWork::SharedWork(std::vector<failure::Mode> base, std::optional<std::uint64_t> seed, std::size_t memory_bytes)
     : memory_(new Memory{std::move(base), seed, Memo<SharedKind>(memory_bytes / 8), Memo<SampledWorlds>(3 * (memory_bytes / 8)),
                          Memo<Pilot>(memory_bytes / 64), Memo<Struck>(memory_bytes / 32), Memo<analysis::Draws>(memory_bytes / 128),
-                         Memo<PackedWorld>(5 * (memory_bytes / 32)), Memo<PackedWorld::Texts>(memory_bytes / 128), Memo<Carried>(memory_bytes / 16),
+                         Memo<PackedWorld>(6 * (memory_bytes / 32)), Memo<PackedWorld::Texts>(memory_bytes / 128), Memo<Carried>(memory_bytes / 32),
                          Memo<KeptRecord>(6 * (memory_bytes / 32)), Memo<FaultImpacts>(memory_bytes / 32)}) {}
 
 SharedWork::~SharedWork() = default;

@@ -54,6 +54,18 @@ TEST(ExactPoints, TheAnswerDependsOnNeitherOrderNorThreadNorMemory) {
   EXPECT_EQ(*ExactPoints(base, 7)(all[11], to_world(all[11]))->metrics.begin(), *expected[11].begin()) << "alone";
 }
 
+// A sweep that cycles through more worlds than fit finds none of them again. This is a tenth of ten thousand worlds in a tenth of the memory.
+TEST(ExactPoints, TenThousandWorldsWithAllFaultsOfTheCatalogueFitIntoMemory) {
+  constexpr std::uint64_t worlds = 1000;
+  const Scenario base = library("camunda-three-zones");
+  const ExactPoints shared(to_world(base), 7, ExactPoints::most_bytes / 10);
+  for (std::uint64_t point = 0; point <= worlds; ++point) {
+    const Scenario scenario = with_rates(base, 1 + static_cast<double>(point % worlds) / (10.0 * worlds));
+    ASSERT_TRUE(shared(scenario, to_world(scenario)).has_value());
+  }
+  EXPECT_EQ(shared.counts().worlds, worlds) << "the first world was solved again";
+}
+
 TEST(ExactPoints, ASharedWorldHasTheDisastersOfItsOwnBackups) {
   const ExactPoints shared(to_world(library("etcd-three-zones")), 7);
   for (const auto& [kept, is_enough] : {std::pair{"2", false}, {"3", false}, {"48", true}, {"96", true}, {"2", false}}) {
