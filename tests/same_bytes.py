@@ -42,7 +42,7 @@ PROCEDURES = {
 
 
 def newest_release() -> Path:
-    return max(TESTS.glob("released/*/calls.txt"), key=lambda path: path.stat().st_size).parent
+    return next(TESTS.glob("released/*/calls.txt")).parent
 
 
 def prepare(folder: Path, scenarios: list[Path]) -> None:

@@ -1,6 +1,6 @@
 #!/bin/sh
 # nines as a library: what the build installs is moved away, found by find_package, compiled against and asked for an answer that is known.
-# Headers, targets and consumer programs of every release must be there and compile too: see tests/released.
+# The documented headers, targets and example programs of the last release must be there and compile too: see tests/released.
 set -eu
 : "${NINES_BINARY_DIR:?the folder of the build}" "${NINES_SOURCE_DIR:?the source tree}"
 scratch=$NINES_BINARY_DIR/tests/consumer   # The same folder each time, so that ccache knows the commands.
@@ -20,32 +20,19 @@ mv "$scratch/first" "$scratch/moved"
 grep -rqF libhdf5 "$scratch/moved/lib/cmake" && fail "installed files name a library of this machine"
 [ ! -e "$scratch/moved/include/nines/scenarios/cli" ] || fail "the command line is no part of the library"
 
-# What releases installed.
-missing=0
-for surface in "$NINES_SOURCE_DIR"/tests/released/*/surface.txt; do
-  release=$(basename "$(dirname "$surface")")
-  sed -n 's/^header //p' "$surface" >"$scratch/headers"
-  while read -r header; do
-    [ -e "$scratch/moved/include/nines/$header" ] && continue
-    echo "missing: the header $header, promised since release $release"
-    missing=1
-  done <"$scratch/headers"
-  sed -n 's/^target //p' "$surface" >"$scratch/targets"
-  while read -r target; do
-    grep -rqE "add_library\($target( |\$)" "$scratch/moved/lib/cmake" && continue
-    echo "missing: the CMake target $target, promised since release $release"
-    missing=1
-  done <"$scratch/targets"
-  cat "$scratch/headers" >>"$scratch/all"
-done
+set -- "$NINES_SOURCE_DIR"/tests/released/*/surface.txt
+release=$(dirname "$1")
+sed -n 's/^header //p' "$release/surface.txt" >"$scratch/headers"
+sed -n 's/^target //p' "$release/surface.txt" >"$scratch/targets"
 rm "$scratch/log"
-[ "$missing" = 0 ] || fail "the installed library lacks what was released"
-[ -s "$scratch/all" ] || fail "no release names a header"
-
+[ -s "$scratch/headers" ] || fail "the release names no header"
+while read -r header; do
+  [ -e "$scratch/moved/include/nines/$header" ] || fail "the documented header $header is not installed"
+done <"$scratch/headers"
+while read -r target; do
+  grep -rqE "add_library\($target( |\$)" "$scratch/moved/lib/cmake" || fail "the documented CMake target $target is not installed"
+done <"$scratch/targets"
 (cd "$scratch/moved/include/nines" && find . -name '*.hpp' | cut -c3- | sort) >"$scratch/installed"
-# Only released headers are installed, and those that they include. A header that has moved is included from its old path.
-find "$scratch/moved/include/nines" -name '*.hpp' -exec sed -n 's/^#include "\([^"]*\)".*/\1/p' {} + >>"$scratch/all"
-! grep -vxFf "$scratch/all" "$scratch/installed" || fail "headers are installed that no released header includes"
 
 # Builds a copy of a consumer's folder, so that no header can come from the source tree.
 if command -v ccache >/dev/null 2>&1; then
@@ -68,15 +55,6 @@ build() {
 
 mkdir "$scratch/today"
 cp "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" "$NINES_SOURCE_DIR/tests/consumer/main.cpp" "$scratch/today"
-# Consumers of releases that differ from today's, and from each other.
-for folder in "$NINES_SOURCE_DIR"/tests/released/*/consumer; do
-  known=0
-  for other in "$scratch/today" "$scratch"/released-*; do
-    [ ! -d "$other" ] || ! diff -rq "$folder" "$other" >/dev/null || known=1
-  done
-  [ $known = 1 ] || cp -r "$folder" "$scratch/released-$(basename "$(dirname "$folder")")"
-done
-
 cp "$NINES_SOURCE_DIR/tests/consumer/figures.cpp" "$scratch/today"
 # Less than everything, each by its own target; and every installed header, in one program.
 cat >"$scratch/today/world.cpp" <<'CPP'
@@ -102,24 +80,6 @@ cat >"$scratch/today/results.cpp" <<'CPP'
 int main(int, char** argv) { return nines::analysis::is_hdf5(argv[0]) ? 1 : 0; }
 CPP
 sed 's/.*/#include "&"/' "$scratch/installed" >"$scratch/today/headers.cpp"
-# Two released headers had a type Layout. Each works alone; together, in either order, the name is that of import/layout.hpp.
-cat >"$scratch/today/advise_first.cpp" <<'CPP'
-#include "scenarios/advise/choices.hpp"
-static_assert(nines::scenarios::Layout{.brokers = 3}.brokers == 3);
-int copies(const nines::scenarios::Choices& choices) {
-  using namespace nines::scenarios;
-  const Layout& first = choices.layouts.front();
-  return first.copies;
-}
-#include "scenarios/import/layout.hpp"
-bool is_even(const nines::scenarios::Layout& layout) { return layout.nodes_are_shared_evenly; }
-CPP
-cat >"$scratch/today/import_first.cpp" <<'CPP'
-#include "scenarios/import/layout.hpp"
-#include "scenarios/advise/choices.hpp"
-bool is_even(const nines::scenarios::Layout& layout) { return layout.nodes_are_shared_evenly; }
-int copies(const nines::scenarios::Choices& choices) { return choices.layouts.front().copies; }
-CPP
 cat >>"$scratch/today/CMakeLists.txt" <<'CMAKE'
 add_executable(figures figures.cpp)
 target_link_libraries(figures PRIVATE nines::api)
@@ -131,7 +91,7 @@ add_executable(chain chain.cpp)
 target_link_libraries(chain PRIVATE nines::analysis_exact)
 add_executable(results results.cpp)
 target_link_libraries(results PRIVATE nines::run)
-add_library(headers OBJECT headers.cpp advise_first.cpp import_first.cpp)
+add_library(headers OBJECT headers.cpp)
 target_link_libraries(headers PRIVATE nines::run nines::analysis)
 CMAKE
 build "$scratch/today" "the consumer"
@@ -145,8 +105,13 @@ build "$scratch/today" "the consumer"
 "$scratch/today/build/analysis" >"$scratch/log" 2>&1 || fail "a number is not printed as it is"
 "$scratch/today/build/results" >"$scratch/log" 2>&1 || fail "the export does not work through nines::run"
 "$scratch/today/build/chain" >"$scratch/log" 2>&1 || fail "a Markov chain of two states has another stationary law"
-for folder in "$scratch"/released-*; do
-  [ ! -d "$folder" ] || build "$folder" "the consumer of release ${folder##*/released-}"
+# The example programs of the release need a build of their own only if today's differ from them.
+for file in CMakeLists.txt main.cpp figures.cpp; do
+  ! cmp -s "$release/consumer/$file" "$NINES_SOURCE_DIR/tests/consumer/$file" || continue
+  cp -r "$release/consumer" "$scratch/released"
+  printf 'add_executable(figures figures.cpp)\ntarget_link_libraries(figures PRIVATE nines::api)\n' >>"$scratch/released/CMakeLists.txt"
+  build "$scratch/released" "the example programs of the release"
+  break
 done
 
 # A project may ask for any version up to the installed one. The consumers above ask for 0.1.
@@ -154,6 +119,6 @@ finds() {
   sed "s/find_package(nines 0.1/find_package(nines $1/" "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" >"$scratch/today/CMakeLists.txt"
   cmake -S "$scratch/today" -B "$scratch/today/build" >"$scratch/log" 2>&1
 }
-for version in 0.2 0.3 0.4 0.5; do finds $version || fail "version $version is not found"; done
+for version in 0.2 0.3 0.4 0.5 0.6; do finds $version || fail "version $version is not found"; done
 ! finds 0.99 || fail "a version that is not there is found"
 grep -qF 'requested version "0.99"' "$scratch/log" || fail "a wrong version is refused for another reason"

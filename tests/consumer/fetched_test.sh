@@ -67,7 +67,7 @@ cmake -S "$scratch/project" -B "$scratch/build" -G Ninja -DCMAKE_BUILD_TYPE=Rele
 cmake --build "$scratch/build" --target votes -j 1 >"$scratch/log" 2>&1 || fail "building a project that fetches nines"
 ! grep -q "warning:" "$scratch/log" || fail "headers of the library bring warnings"
 
-cmake --build "$scratch/build" --target headers >"$scratch/log" 2>&1 || fail "including the headers of all releases"
+cmake --build "$scratch/build" --target headers >"$scratch/log" 2>&1 || fail "including the documented headers"
 
 # Five standard errors of 100,000 draws: a false alarm once in a million seeds, and the seed is fixed.
 "$scratch/build/votes" >"$scratch/log" || fail "running the program"

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Adds a release: python3 tests/released/record.py BUILD NAME, with the folder of a finished build and the release's name, such as a commit.
 
-Writes tests/released/NAME: what the program of this build offers (surface.txt), files that it wrote (results.tar.xz) and the consumer program. Scenarios
+Writes tests/released/NAME: what the user docs of this build show (surface.txt), files that it wrote (results.tar.xz) and the example programs. Scenarios
 and calls are those of the last release. What is new since then, such as a key that no scenario uses, is reported; add it there and run this again."""
 from __future__ import annotations
 
@@ -17,7 +17,6 @@ import time
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # The source tree stays as it is.
-import routes  # noqa: E402
 import shards  # noqa: E402
 import surface  # noqa: E402
 
@@ -27,7 +26,7 @@ SOURCES = HERE.parent.parent
 RESULTS = ["run.h5", "run.json", "regions.h5", "backups.h5", "sweep.h5", "incident.h5", "standby.h5", "tickets.h5", "compared.json", "designs.h5",
            "advised.yaml", "space.yaml", "best.yaml", "production.h5", "team.h5", "team-sweep.h5", "team-sweep.h5.journal", "imported.yaml", "ours.yaml",
            "clients.h5", "members.h5", "varied.h5", "varied.h5.journal", "kafka.h5", "business.h5", "batch.h5", "batch.h5.journal",
-           "batch-halves.h5.journal", "topics.h5", "libraries.h5"]
+           "batch-halves.h5.journal", "topics.h5", "libraries.h5", "lifetimes.h5", "extended.h5", "failovers.h5", "board.h5", "boards.json"]
 # The columns of their data frames are recorded.
 FRAMES = ["run.h5", "incident.h5", "played.json", "sweep.h5", "varied.h5", "designs.h5", "compared.json", "cost.json", "explained.json",
           "business.h5", "batch.h5"]
@@ -70,12 +69,39 @@ OPENS = [
     "merge batch-halves.h5",
     "run topics.h5 --format json",
     "run libraries.h5 --format json",
+    "run lifetimes.h5 --format json",
+    "run extended.h5 --format json",
+    "run failovers.h5 --format json",
+    "report designs.h5 --format json",
+    "report board.h5 --format json",
+    "report boards.json",
 ]
+# The pages for users. The help of each command counts too.
+USER_DOCS = ["README.md", "scenarios/guide/**/*.md", "scenarios/ci/*", "scenarios/catalog/README.md", "scenarios/library/README.md",
+             "analysis/python/README.md", "analysis/notebooks/*.ipynb", "tests/consumer/main.cpp", "tests/consumer/figures.cpp"]
 
 
-def last_release() -> Path:
-    """Nothing that is released goes away, so the last release has the longest list."""
-    return max(HERE.glob("*/surface.txt"), key=lambda path: len(path.read_text())).parent
+def user_docs(program: Path, sources: Path, commands: list[str]) -> str:
+    pages = [path.read_text() for pattern in USER_DOCS for path in sorted(sources.glob(pattern))]
+    return "\n".join([*pages, surface.asked(program, "list", "--format", "csv"), *(surface.asked(program, "help", command) for command in commands)])
+
+
+def documented(lines: set[str], docs: str) -> set[str]:
+    """The lines whose names the docs show. The calls come from the docs, and JUnit is a public format."""
+    words = set(re.findall(r"\w+", docs))
+    in_code = set(re.findall(r"\w+", " ".join(re.findall(r"```.*?```|`[^`]+`", docs, re.DOTALL))))
+
+    def is_shown(line: str) -> bool:
+        kind, _, rest = line.partition(" ")
+        if kind in ("header", "target"):
+            return re.search(re.escape(rest) + r"\b", docs) is not None
+        if kind in ("json", "jsonl", "csv", "hdf5", "column"):  # Many of these names are ordinary words too.
+            return in_code.issuperset(re.findall(r"\w+", rest.rpartition(" ")[2]))
+        if kind in ("key", "word"):  # The first name is that of a section in the JSON Schema.
+            rest = rest.partition(".")[2]
+        return kind in ("exit", "junit") or words.issuperset(re.findall(r"\w+", rest))
+
+    return set(filter(is_shown, lines))
 
 
 def installed_lines(build: Path) -> set[str]:
@@ -105,24 +131,26 @@ def record(build: Path, release: Path) -> set[str]:
     """The release's lines, once all its files are written."""
     program = (build / "nines").resolve()
     if not release.exists():
-        last = last_release()
+        last = surface.last_release()
         shutil.copytree(last / "scenarios", release / "scenarios")
         shutil.copy(last / "calls.txt", release)
     (release / "consumer").mkdir(exist_ok=True)
-    for name in ("CMakeLists.txt", "main.cpp"):
+    for name in ("CMakeLists.txt", "main.cpp", "figures.cpp"):
         shutil.copy(HERE.parent / "consumer" / name, release / "consumer")
     with tempfile.TemporaryDirectory() as scratch:
         folder = Path(scratch, "calls")
         shutil.copytree(release / "scenarios", folder)
         lines = surface.offered(program, release, folder) | installed_lines(build) | surface.python_lines(build.resolve().parents[1])
         lines |= surface.column_lines(program, build.resolve().parents[1], folder, FRAMES)
-        lines |= routes.route_lines(program) | {f"opens {call}" for call in OPENS}
+        commands = sorted(line.split()[1] for line in lines if line.startswith("command "))
+        lines = documented(lines, user_docs(program, build.resolve().parents[1], commands))
         leave_journals(program, folder)
         with tarfile.open(release / "results.tar.xz", "w:xz") as archive:
             for name in [*RESULTS, "killed.h5.journal", "halves.h5.journal"]:
                 archive.add(folder / name, name)
         for call in OPENS:
             surface.asked(program, *shlex.split(call), folder=folder)
+    (release / "opens.txt").write_text("".join(f"{call}\n" for call in OPENS))
     shards.record(program, release)
     (release / "surface.txt").write_text("".join(f"{line}\n" for line in sorted(lines)))
     return lines

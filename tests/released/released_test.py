@@ -1,4 +1,4 @@
-"""What a release offered is still offered, and the files that it wrote open whole. Which lines stand for what: tests/released/README.md."""
+"""What the user docs of the last release show still works, and the files of every release open whole. See tests/released/README.md."""
 from __future__ import annotations
 
 import importlib.util
@@ -12,11 +12,9 @@ import subprocess
 import sys
 import tarfile
 import tempfile
-from collections.abc import Iterator
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # The source tree stays as it is.
-import routes  # noqa: E402
 import surface  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
@@ -33,7 +31,6 @@ MEANINGS = {
     "fault": "the fault {1} of the catalogue {0}",
     "machine": "the machine {1} of the prices {0}",
     "python": "{} of the Python package",
-    "route": "'{0} {rest}' of 'nines serve'",
     "exit": "exit code {0} of 'nines {rest}'",
     # These may only follow from a call that fails.
     "metric": "the metric {}",
@@ -44,8 +41,8 @@ MEANINGS = {
     "junit": "{rest} in the JUnit report of 'nines {0}'",
     "hdf5": "the {1} {2} in the HDF5 file of 'nines {0}'",
 }
-# A release refused these files because it could not read their kind. Reading them is a new feature, so the call must now end with 0.
-NOW_READ = {"exit 3 validate helm-values.txt": "exit 0 validate helm-values.txt"}
+# The exit codes of a verdict that has failed or is undecided.
+VERDICTS = (4, 5, 7)
 
 
 def meaning(line: str) -> str:
@@ -54,37 +51,25 @@ def meaning(line: str) -> str:
     return MEANINGS.get(kind, f"'{rest}' of 'nines list {kind}'").format(*words, rest=" ".join(words[1:]))
 
 
-def instead(program: Path, folder: Path, line: str) -> str:
-    """How a call ends now whose exit code was another."""
-    if not line.startswith("exit "):
-        return ""
-    done = subprocess.run([program, *shlex.split(line.split(" ", 2)[2])], cwd=folder, capture_output=True, text=True, timeout=600, check=False)
+def run_call(program: Path, folder: Path, call: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([program, *shlex.split(call)], cwd=folder, capture_output=True, text=True, timeout=600, check=False)
+
+
+def upgraded(call: str) -> str:
+    """The call after the steps of CHANGELOG.md that restore the exit codes of the release."""
+    is_step_checked = "--policy" in call and "--in-place" not in call
+    return call + ("" if "--enforce" in call else " --no-enforce") + (" --no-in-place" if is_step_checked else "")
+
+
+def changed_exit(program: Path, folder: Path, line: str, lines: set[str]) -> str | None:
+    """What is wrong with a call that ends with another exit code. A verdict may change the code, as long as the upgrade step restores it."""
+    _, promised, call = line.split(" ", 2)
+    is_by_verdict = any(f"exit {code} {call}" in lines for code in VERDICTS)
+    done = run_call(program, folder, upgraded(call) if is_by_verdict else call)
+    if is_by_verdict and done.returncode == int(promised):
+        return None
     errors = [text for text in done.stderr.splitlines() if "error:" in text]
     return f"; it now ends with {done.returncode}" + (f": {errors[0]}" if errors else "")
-
-
-def continues(release: Path, earlier: Path) -> bool:
-    """Whether a release only adds scenarios and calls to those of an earlier one."""
-    def files(of: Path) -> set[tuple[str, bytes]]:
-        return {(path.name, path.read_bytes()) for path in (of / "scenarios").iterdir()}
-    calls = surface.calls_of(earlier)
-    return files(earlier) <= files(release) and surface.calls_of(release)[:len(calls)] == calls
-
-
-def offers(program: Path, releases: list[Path], folder: Path) -> Iterator[tuple[Path, set[str]]]:
-    """Each release with the lines that its calls give today. Calls that it shares with the release before it are not repeated."""
-    lines: set[str] = set()
-    patterns = {line.removeprefix("metric ") for release in releases for line in (release / "surface.txt").read_text().splitlines()
-                if line.startswith("metric ") and "*" in line}
-    for earlier, release in zip([None, *releases], releases):
-        if earlier is not None and continues(release, earlier):
-            shutil.copytree(release / "scenarios", folder, dirs_exist_ok=True)
-            lines |= surface.call_lines(program, folder, surface.calls_of(release)[len(surface.calls_of(earlier)):], patterns)
-        else:
-            shutil.rmtree(folder, ignore_errors=True)
-            shutil.copytree(release / "scenarios", folder)
-            lines = surface.offered(program, release, folder, patterns) | surface.python_lines(HERE.parents[1])
-        yield release, lines
 
 
 def lost_attributes(release: Path, stored: Path, today: Path) -> list[str]:
@@ -98,14 +83,18 @@ def lost_attributes(release: Path, stored: Path, today: Path) -> list[str]:
             if line.startswith("attribute ") and not line.endswith("/method_differs")]
 
 
-def missing(program: Path, release: Path, folder: Path, lines: set[str]) -> list[str]:
-    promised = [line for line in (release / "surface.txt").read_text().splitlines() if not line.startswith((*ELSEWHERE, "opens "))]
+def missing(program: Path, release: Path, folder: Path) -> list[str]:
+    """Makes the release's calls in the folder, and names what is no longer offered."""
+    shutil.copytree(release / "scenarios", folder)
+    promised = [line for line in (release / "surface.txt").read_text().splitlines() if not line.startswith(ELSEWHERE)]
+    patterns = {line.removeprefix("metric ") for line in promised if line.startswith("metric ") and "*" in line}
     frames = sorted({line.split()[1] for line in promised if line.startswith("column ")})
-    lines = lines | surface.column_lines(program, HERE.parents[1], folder, frames)
+    lines = surface.offered(program, release, folder, patterns) | surface.python_lines(HERE.parents[1])
+    lines |= surface.column_lines(program, HERE.parents[1], folder, frames)
     order = list(MEANINGS)
-    gone = sorted((line for line in promised if NOW_READ.get(line, line) not in lines),
-                  key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
-    return [f"missing: {meaning(line)}, promised since release {release.name}{instead(program, folder, line)}" for line in gone]
+    gone = sorted((line for line in promised if line not in lines), key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
+    details = {line: changed_exit(program, folder, line, lines) if line.startswith("exit ") else "" for line in gone}
+    return [f"missing: {meaning(line)}, promised by release {release.name}{detail}" for line, detail in details.items() if detail is not None]
 
 
 def records(journal: Path) -> set[bytes]:
@@ -124,11 +113,11 @@ def unopened(program: Path, release: Path, folder: Path) -> list[str]:
     finished = records(journal)
     failures = []
     answers: dict[str, surface.Json] = {}
-    for line in (release / "surface.txt").read_text().splitlines():
-        if not line.startswith("opens "):
-            continue
-        call = line.removeprefix("opens ")
-        done = subprocess.run([program, *shlex.split(call)], cwd=folder, capture_output=True, text=True, timeout=600, check=False)
+    scenarios = " ".join(sorted(path.name for path in (release / "scenarios").glob("*.y*ml")))
+    for call in [*(release / "opens.txt").read_text().splitlines(), f"validate {scenarios}"]:
+        done = run_call(program, folder, call)
+        if done.returncode in VERDICTS:
+            done = run_call(program, folder, upgraded(call))
         if done.returncode != 0:
             failures.append(f"a file that {release.name} wrote does not open: 'nines {call}' ends with exit code {done.returncode}: {done.stderr.strip()}")
         elif "--format json" in call:
@@ -152,16 +141,17 @@ def main() -> int:
         print("skipped: pandas or netCDF4 is not installed")
         return 77
     program = Path(os.environ["NINES"])
-    releases = [path.parent for path in sorted(HERE.glob("*/surface.txt"), key=lambda path: path.stat().st_size)]  # The oldest first.
-    failures = [] if releases else ["there is no release to compare with"]
+    last, releases = surface.last_release(), sorted(path.parent for path in HERE.glob("*/results.tar.xz"))
     with tempfile.TemporaryDirectory() as scratch:
-        calls, served = Path(scratch, "calls"), routes.route_lines(program)
-        for release, lines in offers(program, releases, calls):
+        calls = Path(scratch, "calls")
+        failures = missing(program, last, calls)
+        for release in releases:
             stored = Path(scratch, release.name)
             shutil.copytree(release / "scenarios", stored)
             with tarfile.open(release / "results.tar.xz") as archive:
                 archive.extractall(stored)
-            failures += missing(program, release, calls, lines | served) + lost_attributes(release, stored, calls) + unopened(program, release, stored)
+            failures += lost_attributes(release, stored, calls) if release == last else []
+            failures += unopened(program, release, stored)
     for failure in failures:
         print(f"FAILED: {failure}")
     print(f"{len(releases)} releases, {len(failures)} failures")

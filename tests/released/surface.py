@@ -259,6 +259,12 @@ def column_lines(program: Path, sources: Path, folder: Path, files: list[str]) -
     return set(subprocess.run(command, cwd=folder, env=environment, stdout=subprocess.PIPE, text=True, check=True).stdout.splitlines())
 
 
+def last_release() -> Path:
+    """Only the last release has a list of what it offers."""
+    (only,) = Path(__file__).resolve().parent.glob("*/surface.txt")
+    return only.parent
+
+
 def calls_of(release: Path) -> list[str]:
     return [line for line in (release / "calls.txt").read_text().splitlines() if line and not line.startswith("#")]
 

@@ -11,8 +11,8 @@ BASELINE = "1c55d5ee"
 
 
 def last_release() -> str:
-    """The commit of the newest release. Releases only add features, so the newest has the largest surface.txt."""
-    return max(HOUSE.parent.glob("released/*/surface.txt"), key=lambda path: path.stat().st_size).parent.name
+    """The commit of the newest release. Only its folder has a surface.txt."""
+    return next(HOUSE.parent.glob("released/*/surface.txt")).parent.name
 
 
 def git(*arguments: str, check: bool = True) -> subprocess.CompletedProcess[str]:

@@ -1,0 +1,19 @@
+# A log of outages, replayed.
+apiVersion: nines/v1
+kind: Scenario
+metadata: {name: recorded, question: "What would our last months have meant?"}
+catalogs: {faults: none}
+topology:
+  regions: [{name: r, zones: [a, b, c]}]
+  nodePools: {pool: {zones: r/*, nodes: 3, type: m6i.large, disk: {type: gp3, size: 10Gi}}}
+cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 3, replication: 3, load: none}
+faults:
+  trace:
+    file: outages.csv
+    scope: node
+    effect: stop
+    elements: in-order
+    rotate: false
+    columns: {start: began, end: over, element: [rack, host], cause: cause, decimal: point, timeFormat: "%Y-%m-%d %H:%M:%S"}
+    where: {system: 7}
+simulation: {years: 0.5, replications: 1}
