@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(nines VERSION 0.5.0 LANGUAGES C CXX
+project(nines VERSION 0.6.0 LANGUAGES C CXX
         DESCRIPTION "High-availability and Raft fault-tolerance simulator")
 
 option(NINES_WERROR "Warnings are errors" OFF)

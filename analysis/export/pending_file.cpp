@@ -7,10 +7,14 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <memory>
 #include <system_error>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 namespace nines::analysis {
 namespace {
@@ -24,6 +28,19 @@ tl::unexpected<Errors> cannot_write(const std::string& path, int error) {
   return refused;
 }
 
+constexpr const char* pending_suffix = ".nines-tmp";  // No file of the user has such a name.
+
+// Writes all bytes. Returns 0, or the error number.
+int write_bytes(int file, std::span<const std::byte> bytes) {
+  while (!bytes.empty()) {
+    const ssize_t done = ::write(file, bytes.data(), bytes.size());
+    if (done < 0 && errno == EINTR) continue;
+    if (done < 0) return errno;
+    bytes = bytes.subspan(static_cast<std::size_t>(done));
+  }
+  return 0;
+}
+
 // The file behind symbolic links, or why it cannot be written, as far as that can be told without touching it.
 Result<std::string> writable(const std::string& path) {
   if (path.empty()) return fail(Place{}, "expected the name of a file to write");
@@ -33,7 +50,6 @@ Result<std::string> writable(const std::string& path) {
   struct stat there {};
   if (stat(real.c_str(), &there) == 0) {
     if (S_ISDIR(there.st_mode)) return cannot_write(path, "it is a directory");
-    if (!S_ISREG(there.st_mode)) return cannot_write(path, "it is not a regular file");
     if (faccessat(AT_FDCWD, real.c_str(), W_OK, AT_EACCESS) != 0) return cannot_write(path, errno);
   } else if (path.back() == '/') {
     return cannot_write(path, "it is a directory");
@@ -60,15 +76,54 @@ void sync_folder(const std::string& path) {
   ::close(fd);
 }
 
+// Only root may give a file away, and some file systems have no permissions. So a failure is no error.
+void inherit_permissions(const std::string& replaced, int file) {
+  struct stat old {};
+  if (stat(replaced.c_str(), &old) != 0) return;
+  if (::fchown(file, old.st_uid, old.st_gid) != 0) std::ignore = ::fchown(file, static_cast<uid_t>(-1), old.st_gid);
+  std::ignore = ::fchmod(file, old.st_mode & ACCESSPERMS);
+}
+
+// Copies a whole file to a pipe or a device. Returns 0, or the error number.
+int copy_to_stream(int file, const std::string& path) {
+  // A standard stream may lead to a regular file. Its descriptor knows where the next text belongs.
+  const int stream = same_file(STDOUT_FILENO, path)   ? ::dup(STDOUT_FILENO)
+                     : same_file(STDERR_FILENO, path) ? ::dup(STDERR_FILENO)
+                                                      : ::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
+  if (stream < 0) return errno;
+  std::vector<std::byte> piece(std::size_t{1} << 16);
+  int error = 0;
+  for (off_t at = 0; error == 0;) {
+    const ssize_t got = ::pread(file, piece.data(), piece.size(), at);
+    if (got == 0) break;
+    error = got < 0 ? errno : write_bytes(stream, std::span(piece).first(static_cast<std::size_t>(got)));
+    at += got;
+  }
+  ::close(stream);
+  return error;
+}
+
 }  // namespace
 
+bool is_stream(const std::string& path) {
+  struct stat there {};
+  if (stat(path.c_str(), &there) != 0 || S_ISDIR(there.st_mode)) return false;
+  return !S_ISREG(there.st_mode) || path.starts_with("/dev/std") || path.starts_with("/dev/fd/") || path.starts_with("/proc/self/fd/");
+}
+
 Result<PendingFile> PendingFile::open(const std::string& path) {
-  auto real = writable(path);
-  if (!real) return fail(std::move(real.error()));
   PendingFile made;
   made.shown_ = path;
+  if (is_stream(path)) {
+    const std::unique_ptr<std::FILE, int (*)(std::FILE*)> nameless(std::tmpfile(), std::fclose);
+    made.file_ = nameless ? ::fcntl(fileno(nameless.get()), F_DUPFD_CLOEXEC, 0) : -1;
+    if (made.file_ < 0) return cannot_write(path, errno);
+    return made;
+  }
+  auto real = writable(path);
+  if (!real) return fail(std::move(real.error()));
   made.path_ = std::move(*real);
-  made.pending_ = made.path_ + ".tmp";
+  made.pending_ = made.path_ + pending_suffix;
 
   // The name may move to another file between open and lock, when a run that held it ends: then once more.
   for (int attempt = 0; attempt < 10; ++attempt) {
@@ -83,10 +138,15 @@ Result<PendingFile> PendingFile::open(const std::string& path) {
   }
   if (made.file_ < 0) return cannot_write(path, "other runs keep writing it");
   if (ftruncate(made.file_, 0) != 0) return cannot_write(path, errno);
+  inherit_permissions(made.path_, made.file_);
   return made;
 }
 
 Result<void> PendingFile::probe(const std::string& path) {
+  if (is_stream(path)) {
+    if (faccessat(AT_FDCWD, path.c_str(), W_OK, AT_EACCESS) != 0) return cannot_write(path, errno);
+    return {};
+  }
   const auto real = writable(path);
   if (!real) return fail(real.error());
   const std::string folder = folder_of(*real);
@@ -119,16 +179,17 @@ void PendingFile::abandon() noexcept {
 }
 
 Result<void> PendingFile::write(std::span<const std::byte> bytes) {
-  while (!bytes.empty()) {
-    const ssize_t done = ::write(file_, bytes.data(), bytes.size());
-    if (done < 0 && errno == EINTR) continue;
-    if (done < 0) return cannot_write(shown_, errno);
-    bytes = bytes.subspan(static_cast<std::size_t>(done));
-  }
+  if (const int error = write_bytes(file_, bytes); error != 0) return cannot_write(shown_, error);
   return {};
 }
 
 Result<void> PendingFile::commit() {
+  if (pending_.empty()) {
+    const int error = copy_to_stream(file_, shown_);
+    abandon();
+    if (error != 0) return cannot_write(shown_, error);
+    return {};
+  }
   if (::fsync(file_) != 0) return cannot_write(shown_, errno);
   if (::rename(pending_.c_str(), path_.c_str()) != 0) return cannot_write(shown_, errno);
   const int closed = ::close(std::exchange(file_, -1));
@@ -143,13 +204,6 @@ tl::unexpected<Errors> PendingFile::refusal(const std::string& why) const { retu
 bool is_for_want_of_room(const Errors& errors) {
   return std::any_of(errors.begin(), errors.end(),
                      [](const Error& error) { return error.system_error == ENOSPC || error.system_error == EDQUOT || error.system_error == EFBIG; });
-}
-
-Result<void> write_file(const std::string& path, std::string_view text) {
-  Result<PendingFile> file = PendingFile::open(path);
-  if (!file) return fail(std::move(file.error()));
-  if (auto written = file->write(std::as_bytes(std::span<const char>(text))); !written) return written;
-  return file->commit();
 }
 
 }  // namespace nines::analysis

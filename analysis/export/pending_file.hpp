@@ -4,16 +4,19 @@
 #include <cstddef>
 #include <span>
 #include <string>
-#include <string_view>
 
 #include "sim/base/result.hpp"
 
 namespace nines::analysis {
 
+// Whether the path leads to a pipe, a device or an open descriptor. These are written to, and never replaced.
+bool is_stream(const std::string& path);
+
 class PendingFile {
  public:
-  // Opens `path`.tmp beside it and locks it: two runs never share one. A file that a killed run left there is taken over.
-  // Refused: directories, devices, read-only files, and folders that cannot be written to.
+  // Opens `path`.nines-tmp beside it and locks it: two runs never share one. A file that a killed run left there is taken over.
+  // The new file gets the permissions of the one that it replaces. A stream receives all bytes at commit().
+  // Refused: directories, read-only files, and folders that cannot be written to.
   static Result<PendingFile> open(const std::string& path);
   // What open() would say of the place, without touching it: before hours of work. That another run writes there is not asked.
   static Result<void> probe(const std::string& path);
@@ -35,15 +38,12 @@ class PendingFile {
   PendingFile() = default;
   void abandon() noexcept;
   int file_ = -1;
-  std::string shown_;  // As the user wrote it.
-  std::string path_;   // Behind symbolic links.
-  std::string pending_;
+  std::string shown_;    // As the user wrote it.
+  std::string path_;     // Behind symbolic links.
+  std::string pending_;  // Empty for a stream, whose bytes wait in a file without a name.
 };
 
 // Whether that is why something of this folder could not be written: the disk is full, or no more of it, or of one file, is the user's.
 bool is_for_want_of_room(const Errors& errors);
-
-// Text under a name, whole or not at all.
-Result<void> write_file(const std::string& path, std::string_view text);
 
 }  // namespace nines::analysis

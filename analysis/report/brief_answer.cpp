@@ -34,6 +34,7 @@ void add_once(std::string item, std::vector<std::string>& items) {
 std::string verdict_words(const DesignVerdict& verdict, const std::vector<Expectation>& requirements, std::string (*name_of)(const Expectation&)) {
   std::string text = verdict_text(verdict);
   if (!verdict.obstacles.empty()) return text + ": " + obstacles_named(verdict, longest_verdict - width(text + ": "));
+  if (verdict.depends_on_unread()) return text + ", because a setting was not read. " + unread_advice;
   if (verdict.is_met() && requirements.empty())
     return verdict.requirements > 0 ? text : "none, because the scenario has no requirements. Add them under 'expect:'";
   const Verdict shown = verdict.is_met() ? Verdict::passed : verdict.kind == DesignVerdict::Kind::missed ? Verdict::failed : Verdict::undecided;

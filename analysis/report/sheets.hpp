@@ -52,7 +52,7 @@ struct Book {
   };
   std::vector<Design> designs{};
   std::string version{}, build{};  // Of the program that calculated them. Set only in books that `nines report` reads back.
-  std::string verdict{};           // Of a gate: "passed", "failed" or "undecided". The answer's title then says it as a sentence.
+  std::string verdict{};           // "passed", "failed" or "undecided". Empty if the command judges nothing.
   ShortAnswer brief{};             // If it has a title, a terminal shows it in place of `answer`, unless all is asked for.
 };
 

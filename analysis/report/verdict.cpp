@@ -117,7 +117,8 @@ DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std
   for (const Alarm& alarm : alarms) {
     if (verdict_by(alarm.kind) != Kind::met) verdict.obstacles.push_back(alarm);
     if (alarm.kind == Alarm::Kind::conditional) verdict.scope.decided_by.push_back(alarm.text);
-    verdict.kind = std::max(verdict.kind, verdict_by(alarm.kind));
+    const bool is_open = std::ranges::count(alarm.subjects, unread_subject) > 0;
+    verdict.kind = std::max(verdict.kind, is_open ? Kind::undecided : verdict_by(alarm.kind));
   }
   return verdict;
 }
@@ -241,6 +242,7 @@ Wording verdict_wording(const DesignVerdict& verdict, ObstacleWords obstacles) {
   const auto add = [&](const Wording& sentence) { words += (words.text.empty() || sentence.text.empty() ? "" : " ") + sentence; };
   for (const Wording& sentence : left_out_wordings(verdict.scope.left_out)) add(sentence);
   if (verdict.is_met()) add(met_said(verdict));
+  if (verdict.depends_on_unread()) add("It is undecided, because it depends on a setting that was not read.");
   if (verdict.is_met()) add(caveats_said(verdict.scope));
   for (const Alarm& alarm : verdict.obstacles) add(obstacles == ObstacleWords::all ? alarm.parts() : alarm.parts().summary);
   add(misses_said(verdict.missed, Verdict::failed));

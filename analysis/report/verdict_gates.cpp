@@ -37,11 +37,22 @@ std::vector<Gate> left_out_gates(const VerdictScope& scope, const std::string& f
   return {std::move(gate)};
 }
 
+Gate unread_gate(const VerdictScope& scope, const std::string& file) {
+  Gate gate{.text = "the unread settings change nothing", .place = {file}};
+  for (const Gate& remark : left_out_gates(scope, file)) {
+    gate.because = remark.because + ' ';
+    gate.place = remark.place;
+  }
+  gate.because += unread_advice;
+  return gate;
+}
+
 std::vector<Gate> verdict_gates(const DesignVerdict& verdict, std::span<const Expectation> expectations, Enforced enforced, const std::string& file) {
   std::vector<Gate> gates = left_out_gates(verdict.scope, file);
   for (const Expectation& line : expectations) gates.push_back(gate_of_line(line));
   if (enforced == Enforced::expectations) return gates;
   if (verdict.service_level) gates.emplace_back(gate_of_line(*verdict.service_level)).place = {file};
+  if (verdict.depends_on_unread()) gates.push_back(unread_gate(verdict.scope, file));
   gates.push_back(gate_of_obstacles(verdict, file));
   return gates;
 }

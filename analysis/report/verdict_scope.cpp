@@ -133,6 +133,13 @@ void put_scope(VerdictScope known, std::span<const Expectation> requirements, co
   verdict.scope.clients_take_s = longest_wait_beyond_targets(requirements, metrics);
   verdict.scope.missed_by_requests = target_missed_by_requests(requirements, metrics);
   if (verdict.scope.clusters.size() > 1) judge_whole(requirements, metrics, verdict);
+  weigh_unread(verdict);
+}
+
+bool has_unread(const VerdictScope& scope) { return std::ranges::count(scope.left_out, Omission::Kind::unread, &Omission::kind) > 0; }
+
+void weigh_unread(DesignVerdict& verdict) {
+  if (verdict.is_met() && verdict.requirements > 0 && has_unread(verdict.scope)) verdict.kind = DesignVerdict::Kind::undecided;
 }
 
 std::vector<Wording> left_out_wordings(std::span<const Omission> left_out) {

@@ -13,6 +13,13 @@ namespace nines::analysis {
 // `known` is the part that needs no figures. The service level of `verdict` must not be among `requirements`.
 void put_scope(VerdictScope known, std::span<const Expectation> requirements, const Metrics& metrics, DesignVerdict& verdict);
 
+bool has_unread(const VerdictScope& scope);
+// Requirements are not known to be met while a setting that may matter is unread. put_scope() calls it.
+void weigh_unread(DesignVerdict& verdict);
+
+// How the user gets a verdict that depends on an unread setting decided.
+inline constexpr const char* unread_advice = "Make sure that the scenario reflects the setting, and list its name under 'confirmed:'.";
+
 // Sentences on what was left out. Unread settings share one, which names the first few.
 std::vector<std::string> left_out_said(std::span<const Omission> left_out);
 std::vector<Wording> left_out_wordings(std::span<const Omission> left_out);  // The same with their parts.

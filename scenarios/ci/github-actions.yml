@@ -24,4 +24,4 @@ jobs:
         run: |
           confirmed=$(echo "$LABELS" | tr , '\n' | sed -n 's/^nines:\([a-z0-9:-]*\)$/--confirm=\1/p')
           # shellcheck disable=SC2086   # Each word is an option.
-          nines compare architecture/cluster.yaml --policy safety --enforce --base HEAD^1 --format github $confirmed
+          nines compare architecture/cluster.yaml --policy safety --base HEAD^1 --format github $confirmed

@@ -17,7 +17,7 @@ jobs:
       - name: Some design meets every expectation
         # Without '--pass any', every design must meet them.
         run: >
-          nines sweep architecture/designs.yaml --method auto --enforce --pass any --full --max-time 5min --format github
+          nines sweep architecture/designs.yaml --method auto --pass any --full --max-time 5min --format github
           -o nines-sweep.h5 -o nines-sweep.xml -o nines-sweep.html
       - name: Keep the result, the test report and the chart
         if: always()

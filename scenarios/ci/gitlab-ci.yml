@@ -23,7 +23,7 @@ nines:
     # A label such as nines:fewer-brokers or nines:change:NAME confirms a step or a change that the gate has stopped.
     # Only merged results pipelines and merge trains set the first variable.
     - >
-      nines compare architecture/cluster.yaml --policy safety --enforce -o nines.xml
+      nines compare architecture/cluster.yaml --policy safety -o nines.xml
       $(echo "${CI_MERGE_REQUEST_LABELS:-}" | tr , '\n' | sed -n 's/^nines:\([a-z0-9:-]*\)$/--confirm=\1/p')
       --base "${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-${CI_MERGE_REQUEST_DIFF_BASE_SHA:-origin/main}}"
   artifacts:

@@ -7,6 +7,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
+#include "scenarios/cli/private_folders.hpp"
+#include "sim/base/characters.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -78,7 +81,7 @@ bool writes(const Arguments& arguments, Format format) {
   return std::any_of(files.begin(), files.end(), [&](const AnswerFile& file) { return file.format == format; });
 }
 
-AnswerWriter::AnswerWriter(const Arguments& arguments) {
+AnswerWriter::AnswerWriter(const Arguments& arguments) : arguments_(arguments) {
   std::vector<AnswerFile> files = answer_files(arguments);
   // A page needs further evaluations, so it comes last.
   std::stable_partition(files.begin(), files.end(), [](const AnswerFile& file) { return file.format != Format::html; });
@@ -109,13 +112,15 @@ Result<AnswerWriter> AnswerWriter::open(const Arguments& arguments) {
 
 Result<void> AnswerWriter::write(const TextOf& text_of, const WriteData& write_data, const PageOf& page_of) {
   const auto write_one = [&](Target& target) -> Result<void> {
-    if (target.file.is_data) return write_data(target.file);
+    const std::string& path = target.file.path;
+    if (target.file.is_data) return keep_foreign_file(path).and_then([&] { return write_data(target.file); });
     const Result<std::string> made = target.file.format == Format::html && page_of ? page_of() : text_of(target.file.format);
     if (!made) return fail(made.error());
-    const std::string& text = *made;
-    if (!target.opened) return analysis::write_file(target.file.path, text);
-    if (auto written = target.opened->write(std::as_bytes(std::span(text))); !written) return written;
-    return target.opened->commit();
+    const std::string text = for_sharing(*made, target.file.format);
+    if (!target.opened) return write_output(path, text);
+    return target.opened->write(std::as_bytes(std::span(text))).and_then([&] { return keep_foreign_file(path, text); }).and_then([&] {
+      return target.opened->commit();
+    });
   };
   Errors errors;
   for (Target& target : targets_) {
@@ -126,9 +131,13 @@ Result<void> AnswerWriter::write(const TextOf& text_of, const WriteData& write_d
   return {};
 }
 
-Result<void> AnswerWriter::write_each(const WriteData& write_file) {
-  for (Target& target : targets_) target.file.is_data = true;
-  return write({}, write_file);
+std::string AnswerWriter::for_sharing(const std::string& text, Format format) const {
+  if (format == Format::html) return without_private_folders(text, named_paths(arguments_));
+  return format == Format::github ? text : without_commands(text);
+}
+
+void AnswerWriter::stream(std::initializer_list<Format> formats) {
+  for (Target& target : targets_) target.file.is_data = target.file.is_data || std::ranges::count(formats, target.file.format) > 0;
 }
 
 }  // namespace nines::scenarios

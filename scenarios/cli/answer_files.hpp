@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <vector>
@@ -42,15 +43,18 @@ class AnswerWriter {
   static Result<AnswerWriter> probe(const Arguments& arguments);
   static Result<AnswerWriter> open(const Arguments& arguments);
 
-  // Writes each file whole or not at all. A file that fails does not keep the others from being written.
+  // Writes each file whole or not at all, by the rule of output_file.hpp. A file that fails does not keep the others from being written.
   Result<void> write(const TextOf& text_of, const WriteData& write_data = {}, const PageOf& page_of = {});
-  Result<void> write_each(const WriteData& write_file);  // The same for a command that streams every format.
+  void stream(std::initializer_list<Format> formats);  // Files of these formats are written by `write_data` too.
 
  private:
   struct Target {
     AnswerFile file;
     std::optional<analysis::PendingFile> opened{};
   };
+  std::string for_sharing(const std::string& text, Format format) const;
+
+  Arguments arguments_;
   std::vector<Target> targets_;
 };
 

@@ -41,5 +41,6 @@ std::optional<Command> command_called(const std::string& name);
 
 // Writes text to standard output. If that fails, an error is logged.
 Exit print(const std::string& text);
+Exit print_annotations(const std::string& text);  // The same for --format github, whose lines begin with "::".
 
 }  // namespace nines::scenarios

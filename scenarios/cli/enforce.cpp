@@ -1,16 +1,9 @@
 #include "scenarios/cli/enforce.hpp"
 
-#include <string>
-
-#include <fmt/format.h>
-
-#include "scenarios/cli/commands.hpp"
-#include "scenarios/cli/log.hpp"
-
 namespace nines::scenarios {
 
 analysis::Enforced enforced_by(const Arguments& arguments) {
-  return arguments.enforce ? analysis::Enforced::verdict : analysis::Enforced::expectations;
+  return arguments.no_enforce ? analysis::Enforced::expectations : analysis::Enforced::verdict;
 }
 
 Exit exit_for(analysis::Verdict outcome) {
@@ -22,17 +15,16 @@ Exit exit_for(analysis::Verdict outcome) {
   return Exit::fine;
 }
 
-Exit enforced_exit(Exit usual, const analysis::DesignVerdict& verdict) {
-  if (usual != Exit::fine && usual != Exit::expectation_undecided) return usual;
-  return exit_for(analysis::outcome_of(verdict.kind));
+Exit enforced_exit(Exit usual, analysis::DesignVerdict::Kind verdict, analysis::Enforced enforced) {
+  const bool is_open = usual == Exit::fine || usual == Exit::expectation_undecided;
+  return is_open && enforced == analysis::Enforced::verdict ? graver(usual, exit_for(analysis::outcome_of(verdict))) : usual;
 }
 
-Exit suggest_enforce(const Arguments& arguments, Exit actual, Exit enforced) {
-  if (actual == enforced) return Exit::fine;
-  const std::string line = fmt::format("Exit code {}. With --enforce, nines would exit with code {}.\n", static_cast<int>(actual), static_cast<int>(enforced));
-  if (arguments.format.value_or(Format::table) == Format::table) return print(line);
-  if (!arguments.quiet) log_plain(line);
-  return Exit::fine;
+Exit graver(Exit one, Exit other) {
+  using enum Exit;
+  for (const Exit exit : {internal_error, interrupted, input_or_output, scenario_invalid, expectation_failed, expectation_undecided})
+    if (one == exit || other == exit) return exit;
+  return fine;
 }
 
 }  // namespace nines::scenarios

@@ -1,4 +1,4 @@
-// What --enforce changes in a run, a batch and a sweep: the exit code follows the verdict on the designs.
+// The exit code follows the verdict on a design, unless the user passes --no-enforce.
 #pragma once
 
 #include "analysis/report/verdict_gates.hpp"
@@ -11,10 +11,10 @@ analysis::Enforced enforced_by(const Arguments& arguments);
 
 Exit exit_for(analysis::Verdict outcome);  // 0, 4 or 7.
 
-// The exit code of a run that ends with `usual` without --enforce. Errors and interruptions stay.
-Exit enforced_exit(Exit usual, const analysis::DesignVerdict& verdict);
+// The exit code of a command that ends with `usual` apart from its verdict. Errors, interruptions and failed expectations stay.
+Exit enforced_exit(Exit usual, analysis::DesignVerdict::Kind verdict, analysis::Enforced enforced);
 
-// Prints a line that names the option, if it would change the exit code. Data on standard output stay as they are.
-Exit suggest_enforce(const Arguments& arguments, Exit actual, Exit enforced);
+// The code that comes earlier in the order 1, 6, 8, 3, 4, 7, 0.
+Exit graver(Exit one, Exit other);
 
 }  // namespace nines::scenarios

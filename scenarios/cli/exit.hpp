@@ -1,4 +1,4 @@
-// The exit codes of nines. Scripts depend on them: add new ones, but never change one.
+// The exit codes of nines. Scripts depend on them: add new ones, but never give one another meaning.
 #pragma once
 
 namespace nines::scenarios {

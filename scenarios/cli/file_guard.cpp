@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/export/pending_file.hpp"
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
@@ -29,11 +30,6 @@ std::string real_path(const std::string& path) {
   return error ? path : real.string();
 }
 
-// An output is first written to a second file next to it: see PendingFile.
-bool replaces(const NamedOutput& output, const std::string& path) {
-  return is_same_file(output.path, path) || is_same_file(real_path(output.path) + ".tmp", path);
-}
-
 std::vector<NamedOutput> outputs_of(const Arguments& arguments) {
   std::vector<NamedOutput> all{{"--write", arguments.write},
                                {"--space", arguments.space},
@@ -42,7 +38,10 @@ std::vector<NamedOutput> outputs_of(const Arguments& arguments) {
                                {"--helm", scenario_next_to(arguments.helm)},
                                {"--out", arguments.out}};
   for (const std::string& path : arguments.answer_paths) all.push_back({"--out", path});
-  std::erase_if(all, [](const NamedOutput& output) { return output.path.empty(); });
+  if (arguments.command == Command::advise && arguments.write.empty()) all.push_back({"the default of --write", default_advice_file});
+  if (arguments.command == Command::report && arguments.out.empty() && arguments.write.empty() && !arguments.format)
+    all.push_back({"the default of --out", default_report_file});
+  std::erase_if(all, [](const NamedOutput& output) { return output.path.empty() || analysis::is_stream(output.path); });
   return all;
 }
 
@@ -68,14 +67,14 @@ void check_input(const std::vector<NamedOutput>& outputs, const std::string& inp
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(path, ignored)) return;
   for (const NamedOutput& output : outputs)
-    if (replaces(output, path))
+    if (is_same_file(output.path, path))
       throw FileClash{fmt::format("{} would overwrite {}, which this command reads. Choose another file", output.option, shown(input == "-" ? output.path : input))};
 }
 
 void check_outputs(const std::vector<NamedOutput>& outputs) {
   for (const NamedOutput& one : outputs)
     for (const NamedOutput& other : outputs)
-      if (&one != &other && replaces(one, other.path))
+      if (&one != &other && is_same_file(one.path, other.path))
         throw FileClash{fmt::format("{} {} and {} {} name the same file", one.option, shown(one.path), other.option, shown(other.path))};
 }
 
@@ -91,11 +90,13 @@ Exit start_guarded(const Arguments& arguments, Exit (*start)(const Arguments&)) 
   try {
     check_outputs(outputs);
     for (const std::string& input : named_inputs(arguments)) check_input(outputs, input);
-    const ReadWatch watch([&](const std::string& input) { check_input(outputs, input); });
+    const ReadWatch watch([&](const std::string& input) {
+      check_input(outputs, input);
+      arguments.read_paths->insert(input);
+    });
     return start(arguments);
   } catch (const FileClash& clash) {
     log_error(clash.what);
-    // These two commands refuse other existing files too, with this exit code.
     return arguments.command == Command::report || arguments.command == Command::init ? Exit::input_or_output : Exit::usage;
   }
 }

@@ -8,6 +8,10 @@
 
 namespace nines::scenarios {
 
+// The files that two commands write if the user names none.
+inline constexpr const char* default_advice_file = "advice.yaml";
+inline constexpr const char* default_report_file = "report.html";
+
 // Whether two paths lead to the same file, also through symbolic or hard links. The file need not exist.
 bool is_same_file(const std::string& a, const std::string& b);
 

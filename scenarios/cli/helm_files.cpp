@@ -4,9 +4,9 @@
 
 #include "analysis/export/pending_file.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
-#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
 
 namespace nines::scenarios {
 

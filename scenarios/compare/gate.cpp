@@ -248,7 +248,7 @@ class ChangeSet {
     const bool is_all_same = std::all_of(checks.begin(), checks.end(),
                                          [](const Check& check) { return check.finding <= Check::Finding::same || check.group == Affected::cost; });
     for (std::size_t i = 0; i < settings_.size(); ++i) {
-      if (settings_[i].path.starts_with("unread")) {
+      if (settings_[i].path.starts_with("unread") || settings_[i].path.starts_with("confirmed")) {
         account.unjudged.push_back(not_judged(settings_[i], "nines does not read these settings"));
         continue;
       }

@@ -149,7 +149,6 @@ void put_verdict(const Gated& gated, const Side& base, const Side& head, analysi
   book.answer = book.brief = {};
   book.answer.title = verdict_sentence(gated);
   for (const analysis::Alarm& alarm : head.alarms) book.answer.alarms.push_back(age_of_alarm(alarm, base, head) + alarm.text);
-  if (gated.may_matter > 0 && analysis::worst(gated.gates) == Verdict::passed) book.answer.next.emplace_back(enforce_hint);
   book.answer.table = checks_table(gated, base, head);
   for (const Gate* gate : gates_with(Verdict::failed, gated)) {
     book.headline.push_back("Failed: " + gate->summary + " (" + gate->because + ')' + (gate->place.line > 0 ? "; see " + place_text(gate->place) : ""));

@@ -19,6 +19,5 @@ const char* verdict_key(analysis::Verdict verdict);
 std::string verdict_sentence(const Gated& gated);
 std::vector<std::string> notes_of(const Gated& gated);
 analysis::Sheet unjudged_sheet(const Gated& gated);
-inline constexpr const char* enforce_hint = "To stop such changes until they are reviewed, add --enforce.";
 
 }  // namespace nines::scenarios

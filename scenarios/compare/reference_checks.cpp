@@ -37,8 +37,8 @@ Check check_of_override(const UnreadChange& step, const GateRules& rules) {
   check.is_confirmed = is_confirmed(rules, "unread-files");
   if (check.is_confirmed) return check;
   check.gate.verdict = analysis::Verdict::undecided;
-  check.gate.because += fmt::format(
-      ". Render both revisions, and compare these files with --in-place: {}. If no override affects the cluster, add --confirm unread-files", step.rendering);
+  check.gate.because +=
+      fmt::format(". Render both revisions, and compare these files: {}. If no override affects the cluster, add --confirm unread-files", step.rendering);
   return check;
 }
 

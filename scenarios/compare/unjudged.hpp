@@ -38,6 +38,6 @@ class Confirmations {
 // Sets `unjudged`, `may_matter`, `unjudged_groups` and `to_confirm`. Confirmed changes go to `changed`.
 void put_unjudged(std::vector<Unjudged> changes, const GateRules& rules, Gated& gated);
 
-Checks unjudged_checks(const Gated& gated, const GateRules& rules);  // For --enforce and --fail-on not-judged.
+Checks unjudged_checks(const Gated& gated, const GateRules& rules);  // See GateRules::enforces and GateRules::fails_unjudged.
 
 }  // namespace nines::scenarios

@@ -230,7 +230,9 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
   answer.title = analysis::title_of(report.provenance.scenario, report.subject);
   const std::size_t clusters = scenario.clusters.size();
   const std::string currency = !scenario.prices ? "" : scenario.costs.currency.empty() ? scenario.prices->currency : scenario.costs.currency;
-  answer.alarms = left_out_said(analysis::verdict_of(report).scope.left_out);
+  const analysis::DesignVerdict whole_verdict = analysis::verdict_of(report);
+  answer.alarms = left_out_said(whole_verdict.scope.left_out);
+  if (whole_verdict.depends_on_unread()) answer.alarms.push_back(std::string("The verdict is undecided. ") + analysis::unread_advice);
   add_misses(report, answer);
   if (repaired)
     add_repair(*repaired, currency, answer);

@@ -242,7 +242,7 @@ std::string name_of_unread(const UnreadSetting& setting) {
 void write_unread(Deployment& deployment, Page& page) {
   const auto is_large = [](const UnreadSetting& setting) { return setting.bearing == Bearing::large; };
   if (!deployment.missing.empty() || std::ranges::any_of(deployment.unread, is_large))
-    page.line("unread:", "The verdict lists these settings. Remove each one when you have dealt with it.");
+    page.line("unread:", "These settings leave the verdict undecided. Remove each one when you have dealt with it.");
   for (const Error& missing : deployment.missing) page.line("  - " + json_text("the values that " + file_and_line_of(missing.place) + " refers to"));
   for (const UnreadSetting& setting : deployment.unread) {
     if (!is_large(setting)) continue;

@@ -20,7 +20,7 @@ install(FILES ${documents}/completions/_nines DESTINATION ${CMAKE_INSTALL_DATADI
 install(FILES ${documents}/completions/nines.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d COMPONENT cli)
 set(doc ${CMAKE_INSTALL_DATADIR}/doc)
 install(FILES LICENSE DESTINATION ${doc}/nines RENAME copyright COMPONENT cli)
-install(FILES README.md DESTINATION ${doc}/nines COMPONENT cli)
+install(FILES README.md CHANGELOG.md DESTINATION ${doc}/nines COMPONENT cli)
 # The pages keep their folders from the source tree, so that links between them work.
 install(DIRECTORY scenarios/guide scenarios/ci DESTINATION ${doc}/nines/scenarios COMPONENT cli)
 foreach(folder bench models models/world analysis tests tests/real/catch_up tests/real/members tests/reference/coverage scenarios/catalog scenarios/library

@@ -1,6 +1,6 @@
 # Headers that were in another folder in an earlier release. Programs still include them by the old path. So a header is installed there that includes
-# the new one, and the target of the old folder links to the target of the new folder. Add a line when you move a released header; tests/consumer
-# checks the paths of all releases.
+# the new one, and the target of the old folder links to the target of the new folder. tests/consumer checks the documented
+# paths.
 set(moved ${PROJECT_BINARY_DIR}/moved)
 file(REMOVE_RECURSE ${moved})
 

@@ -8,6 +8,7 @@
 #include <fmt/ranges.h>
 
 #include "scenarios/schema/documents/from_document.hpp"
+#include "scenarios/schema/open_settings.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
 #include "scenarios/schema/shorthand/shorthand.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
@@ -149,17 +150,6 @@ void collect_assumed(const Node& node, std::string_view parent, const Basis& bas
   }
 }
 
-Errors unread_that_matter(const Basis& basis) {
-  Errors all;
-  for (const Error& missing : basis.missing) {
-    const Place& at = missing.place;
-    all.push_back({at, fmt::format("the values that {}:{} refers to", at.file, at.line)});
-  }
-  for (const FileSetting& setting : basis.settings)
-    if (setting.may_matter && !setting.is_read) all.push_back({setting.place, setting.name});
-  return all;
-}
-
 }  // namespace
 
 Result<Node> basis_tree(const Basis& basis) {
@@ -193,7 +183,7 @@ Result<Node> scenario_tree(const SourceFile& scenario, const Basis* basis, const
 }
 
 void put_unread_and_assumed(const Node& root, const Basis& basis, Scenario& scenario) {
-  for (Error& setting : unread_that_matter(basis)) scenario.unread.push_back(std::move(setting));
+  for (Error& setting : open_settings(root, basis)) scenario.unread.push_back(std::move(setting));
   collect_assumed(root, "", basis, scenario.assumed);
 }
 

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "scenarios/schema/basis.hpp"
+#include "scenarios/schema/open_settings.hpp"
 #include "scenarios/schema/resolve/resolve.hpp"
+#include "scenarios/schema/shorthand/tree.hpp"
 #include "scenarios/schema/unfit_incidents.hpp"
 #include "scenarios/text/node.hpp"
 #include "sim/base/characters.hpp"
@@ -32,6 +34,14 @@ void write_block(const Node& node, std::size_t indent, std::string& out) {
   for (const Node& item : node.items) add("-", item, indent + 2);
 }
 
+// The new file has no basis, so it lists these settings itself.
+void list_unread(const Errors& settings, Node& root) {
+  if (settings.empty()) return;
+  if (root.find("unread") == nullptr) root.entries.push_back({"unread", {}, {.kind = Node::Kind::list, .place = {}, .entries = {}}});
+  for (const Error& setting : settings)
+    tree::entry(&root, "unread")->items.push_back({.kind = Node::Kind::scalar, .quoted = true, .place = {}, .text = setting.what, .entries = {}});
+}
+
 }  // namespace
 
 Result<std::string> rewritten(std::string_view text, const std::string& file, const std::vector<Setting>& settings, const std::string& comment,
@@ -41,6 +51,7 @@ Result<std::string> rewritten(std::string_view text, const std::string& file, co
   if (!root) return fail(std::move(root.error()));
   if (!context.errors.empty()) return fail(std::move(context.errors));
   std::erase_if(root->entries, [](const Node::Entry& entry) { return entry.key == "sweep"; });
+  if (basis != nullptr) list_unread(open_settings(*root, *basis), *root);
   std::string out = comment;
   context.warnings.clear();
   if (catalogs != nullptr) leave_out_unfit_incidents(*root, {file, std::string(text)}, basis, settings, *catalogs, context);

@@ -115,7 +115,8 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   if (document.metadata.name.ok) scenario.metadata.name = *document.metadata.name;
   if (document.metadata.question.ok) scenario.metadata.question = *document.metadata.question;
   for (const Written<std::string>& name : document.unread)
-    if (name.ok) scenario.unread.push_back({name.place, *name});
+    if (name.ok && std::ranges::count(document.confirmed, *name, [](const auto& one) { return *one; }) == 0)
+      scenario.unread.push_back({name.place, *name});
   resolve_topology(document, catalogs, scenario, context);
   resolve_clusters(document, catalogs, scenario, context);
   resolve_costs(document, catalogs, scenario, context);

@@ -329,6 +329,13 @@ Result<std::string> Journal::identity_of(const std::string& folder) {
   return fail(Place{}, folder + " holds no journal of a sweep");
 }
 
+bool Journal::is_in_use(const std::string& folder) {
+  return std::ranges::any_of(files_in(folder), [](const std::string& path) {
+    const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    return file.get() >= 0 && ::flock(file.get(), LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+  });
+}
+
 Result<Journal> Journal::read(const std::vector<std::string>& folders, std::string_view identity, const SameSweep& same) {
   auto state = std::make_unique<State>();
   state->same = same;

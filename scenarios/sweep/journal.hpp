@@ -35,6 +35,9 @@ class Journal {
   // Returns the identity in the first file of the folder that has one. Fails if there is none.
   static Result<std::string> identity_of(const std::string& folder);
 
+  // Whether a process has a file of the folder open for appending.
+  static bool is_in_use(const std::string& folder);
+
   // Reads a folder as read() does, and opens FOLDER/NAME.journal for appending. The file is locked, so a second process that opens it gets an error.
   // A damaged end of the file is removed. Other files are not read if `passes_over` returns true for their NAME.
   static Result<Journal> open(const std::string& folder, const std::string& name, std::string_view identity,

@@ -11,6 +11,7 @@
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/scorecard/ties.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
@@ -371,10 +372,11 @@ void Overview::finish(const EachRow& rows) {
   const auto has_total = [](const Figures& one) { return std::isfinite(one.cost) && std::isfinite(one.failures_cost); };
   const auto lacks_total = [](const Figures& one) { return std::isfinite(one.cost) && !std::isfinite(one.failures_cost) && one.alarms == 0; };
   if (one_currency_ && std::ranges::any_of(points_, has_total) && std::ranges::none_of(points_, lacks_total)) {
-    by_bill_ = std::make_shared<const Overview>(*this);
+    is_by_total_ = true;
     find_best_by_conditions();
     choose_pick(rows);
   }
+  depends_on_unread_ = !lines_.empty() && has_unread(scope());
   if (has_conditions()) prefer_safer_best(rows);
   const Shortlists shortlists(*space_, rows, one_currency_ ? Shortlists::Costs::comparable : Shortlists::Costs::in_several_currencies);
   weigh_named_designs(shortlists, rows);
@@ -412,7 +414,8 @@ Verdict Overview::verdict_of_fit() const {
 Verdict Overview::verdict_of_obstacles() const {
   const auto has_obstacle = [](const Figures& one) { return one.verdict > analysis::DesignVerdict::Kind::missed; };
   if (std::ranges::any_of(points_, has_obstacle)) return Verdict::failed;
-  return unanswered_ > 0 || points_.empty() ? Verdict::undecided : Verdict::passed;
+  const auto may_have_one = [](const Figures& one) { return one.verdict == analysis::DesignVerdict::Kind::undecided && one.missed == 0; };
+  return unanswered_ > 0 || points_.empty() || std::ranges::any_of(points_, may_have_one) ? Verdict::undecided : Verdict::passed;
 }
 
 analysis::VerdictScope Overview::scope() const {

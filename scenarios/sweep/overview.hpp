@@ -7,7 +7,6 @@
 #include <deque>
 #include <functional>
 #include <map>
-#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -62,6 +61,8 @@ class Overview {
   analysis::Verdict verdict_of_fit() const;
   analysis::Verdict verdict_of_obstacles() const;
   analysis::VerdictScope scope() const;  // That of the pick, or else of the first point.
+  // Whether an unread setting leaves all points undecided that meet their expectations. They are ranked as if it changed nothing.
+  bool depends_on_unread() const { return depends_on_unread_; }
 
   // The recommended point: the first by analysis::DesignRank, so the cheapest one whose verdict is "met". If all designs have a yearly
   // total, that counts instead of the bill. In a sweep
@@ -74,9 +75,7 @@ class Overview {
     std::vector<analysis::Alarm> alarms{};
   };
   const std::optional<Pick>& pick() const { return pick_; }  // Empty without expectations or totals, unless only the election timeout varies.
-  // The same sweep, with the pick that the bills alone give. Only its pick and the reason for it are valid.
-  const Overview& by_bill() const { return by_bill_ ? *by_bill_ : *this; }
-  bool is_by_total() const { return by_bill_ != nullptr; }
+  bool is_by_total() const { return is_by_total_; }
 
   // Why the pick is recommended, or comes closest. There must be a pick.
   struct Reason {
@@ -190,8 +189,9 @@ class Overview {
   std::map<std::string, std::uint64_t> warnings_;                  // For each warning, the number of points that have it.
   std::vector<std::pair<std::uint64_t, analysis::Alarm>> alarms_;  // The first most_missed alarms, each with its point.
   std::uint64_t alarmed_ = 0;                                      // The number of points with alarms.
-  std::shared_ptr<const Overview> by_bill_;                        // Null unless the designs are ranked by their yearly totals.
-  std::optional<std::uint64_t> outranked_;                         // The point that would be the pick, if the pick were not safer.
+  bool is_by_total_ = false;                                       // The designs are ranked by their yearly totals.
+  bool depends_on_unread_ = false;
+  std::optional<std::uint64_t> outranked_;  // The point that would be the pick, if the pick were not safer.
 };
 
 }  // namespace nines::scenarios

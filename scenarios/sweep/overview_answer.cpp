@@ -208,7 +208,7 @@ void Overview::add_pick(analysis::ShortAnswer& answer) const {
   if (std::isfinite(pick_->downtime) && whole.words.empty()) figures.push_back(analysis::time_said(60 * pick_->downtime) + " of downtime a year");
   if (is_priced) figures.push_back(analysis::money_said(pick_->cost, money_.substr(0, money_.find('/'))) + " a month");
   const std::string where = has_conditions() ? " under all conditions" : "";
-  const bool is_met = figures_at(pick_->point).verdict == analysis::DesignVerdict::Kind::met && pick_->missed.empty();
+  const bool is_met = figures_at(pick_->point).verdict == analysis::DesignVerdict::Kind::met && pick_->missed.empty() && !depends_on_unread_;
   const bool names_flaws = good_but_flawed_ > 0;
   const Reason why = reason();
   const std::string design = AxisWords(*space_).design(pick_->point);

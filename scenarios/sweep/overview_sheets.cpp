@@ -254,7 +254,11 @@ analysis::Book Overview::book(const std::string& name) const {
   book.sheets.push_back(frontier());
   if (verdict() != Verdict::passed) book.sheets.push_back(misses());
   if (alarmed_ > 0) book.sheets.push_back(alarms());
-  if (pick_) book.designs.push_back({space_->label(pick_->point), pick_->metrics, pick_->alarms, analysis::verdict_of(pick_->missed, pick_->alarms)});
+  if (pick_) {
+    analysis::DesignVerdict verdict = analysis::verdict_of(pick_->missed, pick_->alarms);
+    if (verdict.is_met() && depends_on_unread_) verdict.kind = analysis::DesignVerdict::Kind::undecided;
+    book.designs.push_back({space_->label(pick_->point), pick_->metrics, pick_->alarms, std::move(verdict)});
+  }
   if (pick_) book.designs.back().verdict->requirements = lines_.size();
   if (pick_) book.designs.back().verdict->scope = scope();
   for (const auto& [warning, at] : warnings_)

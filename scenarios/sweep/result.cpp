@@ -12,6 +12,7 @@
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/compare/gate.hpp"
+#include "scenarios/run/source/stored_texts.hpp"
 #include "scenarios/sweep/standings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
@@ -140,7 +141,7 @@ Result<void> SweepResult::write(const std::string& path, ResultKind kind, const 
       file->add(point, stored_row(std::move(row), build_of(point)));
     });
     file->add(standings != nullptr ? *standings : own);
-    return file->finish(from, sweep_text);
+    return file->finish(without_comments(from), without_comments(sweep_text));
   }
   auto table = analysis::SweepTable::create(path, shape_, kind == ResultKind::csv ? analysis::SweepLines::Format::csv : analysis::SweepLines::Format::jsonl);
   if (!table) return fail(std::move(table.error()));

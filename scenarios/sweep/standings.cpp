@@ -41,7 +41,9 @@ analysis::SweepStandings::Point ranked_point(const Row& row, const Overview& ove
   analysis::SweepStandings::Point point = unranked_point(row);
   point.is_on_frontier = overview.is_on_frontier(row.point);
   point.is_on_shortlist = overview.is_on_shortlist(row.point);
-  point.is_best = overview.pick() && overview.is_best(row.point) && analysis::verdict_of(row.expectations, row.alarms).is_met();
+  const bool is_met = analysis::verdict_of(row.expectations, row.alarms).is_met();
+  if (is_met && overview.depends_on_unread()) point.verdict = static_cast<std::uint8_t>(analysis::DesignVerdict::Kind::undecided);
+  point.is_best = overview.pick() && overview.is_best(row.point) && is_met && !overview.depends_on_unread();
   return point;
 }
 

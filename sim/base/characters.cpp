@@ -37,16 +37,20 @@ namespace {
 
 enum class Tabs : unsigned char { replaced, kept };
 
-// GitHub Actions runs "::name::text" behind white space, and "##[name]text" anywhere. Azure Pipelines runs "##vso[name]text".
-void break_commands(std::string& line, char instead) {
+// Where "::" begins the line, behind any white space. GitHub Actions runs such a line as a command.
+std::size_t command_at_start(std::string_view line) {
   std::size_t begin = 0;
   while (begin < line.size()) {
-    const Character next = first_character(std::string_view(line).substr(begin));
+    const Character next = first_character(line.substr(begin));
     if (next.code != ' ' && next.code != '\t' && (next.code < 0x80 || is_name_character(next.code))) break;
     begin += next.length;
   }
-  const bool has_name = begin + 2 < line.size() && ((line[begin + 2] >= 'a' && line[begin + 2] <= 'z') || (line[begin + 2] >= 'A' && line[begin + 2] <= 'Z'));
-  if (has_name && line.compare(begin, 2, "::") == 0 && line.find("::", begin + 2) != std::string::npos) line[begin] = instead;
+  return line.substr(begin).starts_with("::") ? begin : std::string_view::npos;
+}
+
+// GitHub Actions also runs "##[name]text" anywhere, and Azure Pipelines runs "##vso[name]text".
+void break_commands(std::string& line, char instead) {
+  if (const std::size_t at = command_at_start(line); at != std::string_view::npos && line.find("::", at + 2) != std::string::npos) line[at] = instead;
   for (const std::string_view command : {"##[", "##vso["})
     for (std::size_t at = line.find(command); at != std::string::npos; at = line.find(command, at)) line[at + 1] = instead;
 }
@@ -71,11 +75,19 @@ std::string safe_line_of(std::string_view text, char instead, Tabs tabs) {
 
 std::string safe_line(std::string_view text, char instead) { return safe_line_of(text, instead, Tabs::replaced); }
 
+std::string without_commands(std::string text) {
+  for (std::size_t colons = text.find("::"); colons != std::string::npos; colons = text.find("::", text.find_first_of("\r\n", colons))) {
+    const std::size_t line = text.find_last_of("\r\n", colons) + 1;
+    if (command_at_start(std::string_view(text).substr(line)) == colons - line) text[colons] = '?';
+  }
+  return text;
+}
+
 std::string safe_lines(std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('\n'), text.size());
-    out += safe_line_of(text.substr(0, end), '?', Tabs::kept);
+    out += without_commands(safe_line_of(text.substr(0, end), '?', Tabs::kept));
     if (end < text.size()) out += '\n';
     text.remove_prefix(std::min(end + 1, text.size()));
   }

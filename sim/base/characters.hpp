@@ -24,4 +24,7 @@ std::string safe_line(std::string_view text, char instead = '?');
 // The same for a text of several lines.
 std::string safe_lines(std::string_view text);
 
+// Writes "?:" where a line begins with "::". Wrapping or a table can move a user's text there, so apply it to the finished text.
+std::string without_commands(std::string text);
+
 }  // namespace nines

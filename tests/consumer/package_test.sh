@@ -41,7 +41,7 @@ lacks dev /bin/
 
 # README.md and the pages of the manual link to other files. The package must contain these files at the same places.
 documents=cli/usr/share/doc/nines
-for page in README.md $(cd $documents && ls scenarios/guide/*.md scenarios/guide/how/*.md | grep -v /format.md); do
+for page in README.md CHANGELOG.md $(cd $documents && ls scenarios/guide/*.md scenarios/guide/how/*.md | grep -v /format.md); do
   for link in $(grep -o ']([^)#]*' $documents/$page | cut -c3-); do
     [ -e "$(dirname $documents/$page)/$link" ] || fail "the packaged $page links to $link, which is not in the package"
   done

@@ -12,7 +12,7 @@ namespace nines::house {
 namespace folders_test {
 
 const std::set<std::string> folders = {"sim", "models", "scenarios", "analysis", "bench", "tests"};
-const std::set<std::string> files = {"CMakeLists.txt", "CMakePresets.json", "README.md", "LICENSE"};
+const std::set<std::string> files = {"CMakeLists.txt", "CMakePresets.json", "README.md", "CHANGELOG.md", "LICENSE"};
 
 Findings stray(const Tree& tree) {
   Findings findings;

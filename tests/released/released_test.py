@@ -91,6 +91,8 @@ def missing(program: Path, release: Path, folder: Path) -> list[str]:
     frames = sorted({line.split()[1] for line in promised if line.startswith("column ")})
     lines = surface.offered(program, release, folder, patterns) | surface.python_lines(HERE.parents[1])
     lines |= surface.column_lines(program, HERE.parents[1], folder, frames)
+    # The tests in a JUnit report follow the verdict, so some of its elements need the upgrade step too.
+    lines |= surface.call_lines(program, folder, [upgraded(call) for call in surface.calls_of(release) if call.endswith("--format junit")], set())
     order = list(MEANINGS)
     gone = sorted((line for line in promised if line not in lines), key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
     details = {line: changed_exit(program, folder, line, lines) if line.startswith("exit ") else "" for line in gone}

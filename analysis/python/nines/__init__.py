@@ -23,7 +23,7 @@ from .recall import Design
 from .results import Bill, Explanation, Incident, Result, Run
 from .values import Alarm, DesignVerdict, Expectation, Metric
 
-__version__ = "0.5.0"
+__version__ = "0.6.0"
 
 __all__ = [
     "run", "explain", "cost", "sweep", "compare", "advise", "incident", "report", "open", "find_program",

@@ -9,6 +9,7 @@ from typing import Any
 from .errors import UsageError
 
 _JOINED = {"regions", "fail-on", "metrics"}  # These options take one list with commas. Other options are repeated.
+_ON_BY_DEFAULT = {"enforce", "in-place"}
 _NO_ANSWER = {"format", "help", "list", "dry-run", "shard"}  # With these options the program prints no answer that the package can read.
 _QUOTED_QUANTITY = re.compile(r'^( +|.*": )"([\d.]+(?:[eE][-+]?\d+)? ?(?![eEoOxX]+")(?:[^\W\d]|[/%])+)"(,?)$', re.MULTILINE)
 
@@ -51,11 +52,14 @@ def file_operand(path: "str | os.PathLike[str]") -> str:
 def options(keywords: Mapping[str, Any]) -> list[str]:
     """`max_time="60s"` becomes --max-time=60s, True a flag, a list a repeated option, and a dict KEY=VALUE pairs.
 
-    None and False leave the option out. A trailing underscore avoids a reserved word: `from_`, `for_`.
+    None and False leave the option out, but `enforce=False` and `in_place=False` switch a default off.
+    A trailing underscore avoids a reserved word: `from_`, `for_`.
     """
     words = []
     for keyword, given in keywords.items():
         name, value = keyword.rstrip("_").replace("_", "-"), plain(given)
+        if value is False and name in _ON_BY_DEFAULT:
+            words.append(f"--no-{name}")
         if value is None or value is False:
             continue
         if name in _NO_ANSWER:

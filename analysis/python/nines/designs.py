@@ -184,9 +184,9 @@ class Sweep(_Searched):
     def verdict(self) -> Verdict | None:
         """The outcome of the sweep, as its exit code says. For an opened .h5 file, it is that of `--pass all`.
 
-        An opened .json file has one only if it was written with --enforce.
+        An opened .json file of version 0.5.0 or earlier may have none.
         """
-        if self.hdf5 is None or "verdict" in self.json:
+        if self.hdf5 is None:
             return self.json.get("verdict")
         of_designs = worst(set(self._frame.verdict))
         if self.exit_code == 0:
@@ -222,11 +222,9 @@ class Advice(_Searched):
 
     @property
     def verdict(self) -> Verdict | None:
-        """"passed" if a design meets the requirements, otherwise "failed". None for an opened .json file."""
-        if self.exit_code in (0, 4):
-            return "passed" if self.exit_code == 0 else "failed"
-        if self.hdf5 is None:
-            return None
+        """Whether a design meets the requirements. None for an opened .json file of version 0.5.0 or earlier."""
+        if self.hdf5 is None or "verdict" in self.json:
+            return self.json.get("verdict")
         return "passed" if (self._frame.verdict == "passed").any() else "failed"
 
     def _why_no_board(self) -> str:
@@ -256,6 +254,8 @@ class Comparison(Designs):
     @property
     def verdict(self) -> Verdict:
         """The outcome of `gate=True`; "none" without a gate."""
+        if "gates" not in self.json:
+            return "none"
         by_exit_code: dict[int | None, Verdict] = {5: "failed", 7: "undecided"}
         # Files of earlier versions have no "verdict".
         verdicts = {self.json["verdict"]} if "verdict" in self.json else {row["verdict"] for row in self.json.get("gates", {}).get("rows", [])}

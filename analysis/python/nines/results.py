@@ -254,9 +254,11 @@ class Run(Result, Mapping[str, Metric]):
 
     @property
     def verdict(self) -> Verdict | None:
-        """The worst outcome of the expectations; with `enforce=True`, each ✗ has failed. None for an opened .h5 file."""
+        """The outcome of the design's verdict, or with `enforce=False` the worst outcome of its expectations. None for an opened .h5 file."""
         if self.exit_code in BY_EXIT_CODE:
             return BY_EXIT_CODE[self.exit_code]
+        if self.exit_code is None and self.json and (kind := self.json.get("design_verdict", {}).get("kind", "met")) != "met":
+            return "undecided" if kind == "undecided" else "failed"
         return None if self.expectations is None else worst({one.verdict for one in self.expectations})
 
     def to_dataframe(self) -> pd.DataFrame:

@@ -124,7 +124,11 @@ Board board_of(const Question& question) {
     row.metrics = metrics_of_row(*design, board);
     row.is_on_shortlist = shortlist.contains(static_cast<std::size_t>(design - question.designs.data()));
     if (design == named.first) row.standing = named.standing;
-    if (design == named.safer) row.standing = std::string("Survives a ") + design->places.zone;
+    if (design == named.first && !named.standing.empty()) board.headline_row = r;
+    if (design == named.safer) {
+      row.standing = std::string("Survives a ") + design->places.zone;
+      board.safer_row = r;
+    }
     const Design* base = named_base(*design, named, question);
     if (is_choice && has_one_currency && !row.is_ruled_out)
       row.step = step_to(*design, base, shown, question.varied);

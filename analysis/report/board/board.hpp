@@ -78,6 +78,8 @@ struct Board {
   std::vector<Column> columns{};
   std::vector<std::string> failures{};  // The titles of the marks: "node", "zone", "region".
   std::vector<Row> rows{};
+  // The rows of the design that the headline names, and of the safer one that its sentences name.
+  std::optional<std::size_t> headline_row{}, safer_row{};
   std::vector<std::string> effects{};  // What each axis of a sweep changes.
   std::vector<std::string> notes{};
   std::uint64_t left_out = 0;  // The number of designs without a row.

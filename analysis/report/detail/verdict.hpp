@@ -24,8 +24,12 @@ struct DesignVerdict {
 
   bool is_met() const { return kind == Kind::met; }
   bool is_ruled_out() const { return kind >= Kind::missed; }
-  bool misses(std::string_view metric) const;  // Whether a requirement on this metric has failed.
+  bool depends_on_unread() const { return kind == Kind::undecided && missed.empty(); }  // Only an unread setting keeps it from being met.
+  bool misses(std::string_view metric) const;                                           // Whether a requirement on this metric has failed.
 };
+
+// The last subject of a conditional alarm that would rule the design out, had the import read all settings.
+inline constexpr const char* unread_subject = "unread";
 
 DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std::vector<Alarm>& alarms);
 DesignVerdict verdict_of(const Report& report);  // With its scope.

@@ -123,6 +123,14 @@ std::string reason_for_choice(const Advice& advice) {
          ". The share of successful requests is lower.";
 }
 
+std::string safer_design_said(const Advice& advice, const analysis::board::Board* board) {
+  if (board == nullptr || !board->safer_row) return {};
+  const std::string& name = board->rows.at(*board->safer_row).name;
+  const auto safer = std::ranges::find(advice.alternatives, name, [&](const Alternative& one) { return as_label(one.title, advice.needs); });
+  if (safer == advice.alternatives.end() || safer->options.empty()) return "To write the safer design instead, use --zones 3.";
+  return "To write the safer design instead, add" + safer->options;
+}
+
 std::string standing_of_choice(const Advice& advice, const analysis::board::Board* board) {
   if (!advice.fits) return "Closest";
   if (board == nullptr) return analysis::board::survives_zone(advice.report.metrics) ? "Recommended" : "Cheapest that fits";

@@ -17,4 +17,7 @@ std::string reason_for_choice(const Advice& advice);  // Sentences. Empty if it 
 // "Recommended", unless the choice misses a requirement or does not survive a zone. `board` may be null.
 std::string standing_of_choice(const Advice& advice, const analysis::board::Board* board);
 
+// How to get the safer design that the headline names. Empty if it names none. `board` may be null.
+std::string safer_design_said(const Advice& advice, const analysis::board::Board* board);
+
 }  // namespace nines::scenarios

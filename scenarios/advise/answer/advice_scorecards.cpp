@@ -33,7 +33,7 @@ analysis::DesignVerdict as_required(analysis::DesignVerdict verdict) {
 
 analysis::DesignVerdict verdict_of_choice(const Advice& advice) {
   analysis::DesignVerdict verdict = as_required(advice.choice.value().verdict);
-  if (!advice.fits && verdict.is_met()) verdict.kind = analysis::DesignVerdict::Kind::missed;
+  if (!advice.fits && !verdict.is_ruled_out()) verdict.kind = analysis::DesignVerdict::Kind::missed;
   return verdict;
 }
 
@@ -44,7 +44,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
   analysis::Scorecard card = analysis::scorecard_of({&advice.report.metrics, verdict, &subject, cluster_of(advice.needs), place_words(advice.needs)});
   for (analysis::Score& score : card)
     if (score.row->is_verdict())
-      score.words = !verdict.is_met() && verdict.missed.empty() && verdict.obstacles.empty()
+      score.words = verdict.is_ruled_out() && verdict.missed.empty() && verdict.obstacles.empty()
                         ? score.text + ": see above"
                         : verdict_words(verdict, advice.report.expectations, analysis::requirement_named);
   const std::string caveat = analysis::requests_caveat(advice.choice.value().verdict);

@@ -13,6 +13,7 @@
 #include <fmt/ranges.h>
 
 #include "analysis/report/service_level.hpp"
+#include "analysis/report/verdict_scope.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/batch/stored_errors.hpp"
 #include "scenarios/cli/commands/single_run.hpp"
@@ -72,6 +73,7 @@ analysis::DesignVerdict stored_verdict(const Row& row, ByteReader& from) {
     texts->resize(from.count(1));
     for (std::string& text : *texts) text = from.text();
   }
+  weigh_unread(verdict);
   return verdict;
 }
 
@@ -218,16 +220,9 @@ std::optional<BatchAnswer> batch_answer_in(std::string_view bytes, analysis::Enf
   answer.terms = stored_terms(from);
   answer.terms.commands = answer.commands;
   answer.enforced = enforced;
-  if (enforced == analysis::Enforced::verdict) answer.exit = enforced_exit(answer.exit, answer.verdict);
+  answer.exit = enforced_exit(answer.exit, answer.verdict.kind, enforced);
   if (!answer.errors.empty()) answer.card.clear();
   return from.finished() ? std::optional(std::move(answer)) : std::nullopt;
-}
-
-Exit graver(Exit one, Exit other) {
-  using enum Exit;
-  for (const Exit exit : {internal_error, interrupted, input_or_output, scenario_invalid, expectation_failed, expectation_undecided})
-    if (one == exit || other == exit) return exit;
-  return fine;
 }
 
 }  // namespace nines::scenarios

@@ -38,10 +38,7 @@ using EachAnswer = std::function<void(const std::function<void(BatchAnswer&&)>& 
 // Answers a file that has no errors. `options` are those of `nines run`. Can be called on any thread. Throws if the user interrupts it.
 std::string answer_as_bytes(const BatchFiles& all, const BatchFile& file, Arguments options);
 
-// Absent if the bytes have another format. They do not depend on --enforce, so a merge or a resumed batch can add it.
+// Absent if the bytes have another format. They do not depend on --no-enforce, so a merge or a resumed batch can add it.
 std::optional<BatchAnswer> batch_answer_in(std::string_view bytes, analysis::Enforced enforced = analysis::Enforced::expectations);
-
-// The code that comes earlier in the order 1, 6, 8, 3, 4, 7, 0.
-Exit graver(Exit one, Exit other);
 
 }  // namespace nines::scenarios

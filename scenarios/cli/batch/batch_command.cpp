@@ -93,10 +93,16 @@ class BatchOutput {
       : files_(files), stored_(files, journal, enforced), summary_(files, stored_.each()) {}
 
   Exit exit_of_scenarios() const { return summary_.exit(); }
-  Exit exit_if_enforced() const { return summary_.exit_if_enforced(); }
 
   Exit write_files(const Arguments& arguments) const {
-    const auto written = AnswerWriter(arguments).write_each([&](const AnswerFile& file) { return write_file(file); });
+    const auto whole_text = [&](Format format) {
+      std::string text;
+      write_text(format, [&](const std::string& piece) { text += piece; });
+      return text;
+    };
+    AnswerWriter writer(arguments);
+    writer.stream({Format::json, Format::jsonl, Format::csv});
+    const auto written = writer.write(whole_text, [&](const AnswerFile& file) { return write_file(file); });
     if (!written) log_errors(written.error());
     return written ? Exit::fine : Exit::input_or_output;
   }
@@ -107,7 +113,7 @@ class BatchOutput {
     if (format == Format::markdown) return print(analysis::shortened(summary_.markdown(), analysis::most_of_a_comment));
     Exit exit = Exit::fine;
     write_text(format, [&](const std::string& piece) {
-      if (exit == Exit::fine) exit = print(piece);
+      if (exit == Exit::fine) exit = format == Format::github ? print_annotations(piece) : print(piece);
     });
     return format == Format::github && !write_summary(summary_.markdown()) ? Exit::input_or_output : exit;
   }
@@ -172,11 +178,10 @@ Exit concluded_batch(const Arguments& arguments, const BatchFiles& files, Journa
   const BatchOutput output(files, journal, enforced_by(arguments));
   const Exit written = output.write_files(arguments);
   const Exit shown = printed != nullptr ? printed->exit() : output.print_answer(arguments);
-  const bool is_own_journal = arguments.command == Command::run && !arguments.answer_paths.empty();
+  const bool is_own_journal = arguments.command == Command::run && !journal_of(arguments).empty();
   if (is_own_journal && !arguments.sweep.keep_journal && written == Exit::fine)
     if (const auto removed = journal.remove(); !removed) log_errors(removed.error());
-  const Exit exit = graver(output.exit_of_scenarios(), graver(written, shown));
-  return graver(exit, suggest_enforce(arguments, exit, graver(exit, output.exit_if_enforced())));
+  return graver(output.exit_of_scenarios(), graver(written, shown));
 }
 
 }  // namespace
@@ -189,7 +194,7 @@ Exit run_batch(const Arguments& arguments) {
   const SharedFiles files = std::make_shared<const BatchFiles>(read_batch_files(arguments));
   const std::string identity = identity_of_batch(arguments);
   listen_to_signals();
-  auto journal = arguments.answer_paths.empty() ? nameless_journal(identity) : open_journal(arguments, *shard, identity, adopt_answers);
+  auto journal = journal_of(arguments).empty() ? nameless_journal(identity) : open_journal(arguments, *shard, identity, adopt_answers);
   if (!journal) return journal.error();
   if (const auto stored = store_files(*files, *shard, *journal); !stored) {
     log_errors(stored.error());

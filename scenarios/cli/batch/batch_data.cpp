@@ -11,6 +11,7 @@
 #include "analysis/report/board/views.hpp"
 #include "analysis/report/csv.hpp"
 #include "analysis/stats/text.hpp"
+#include "scenarios/run/source/stored_texts.hpp"
 #include "scenarios/sweep/result.hpp"
 
 namespace nines::scenarios {
@@ -104,7 +105,7 @@ Result<void> write_batch_hdf5(const std::string& path, const BatchFiles& files, 
     for (const auto& [name, index] : std::span(one.parts).subspan(1))
       if (stored.insert(index).second) from.attachments.push_back({one.path + ": " + name, files.texts[index]});
   }
-  return file->finish(from, analysis::text_of_a_batch);
+  return file->finish(without_comments(std::move(from)), analysis::text_of_a_batch);
 }
 
 }  // namespace nines::scenarios

@@ -5,6 +5,7 @@
 #include <iterator>
 #include <map>
 #include <set>
+#include <sstream>
 #include <system_error>
 
 #include <fmt/format.h>
@@ -17,9 +18,11 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/moved_settings.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/compare/files/account.hpp"
 #include "scenarios/import/documents.hpp"
 #include "scenarios/import/forms.hpp"
 #include "scenarios/import/from.hpp"
+#include "scenarios/text/comments.hpp"
 #include "scenarios/text/encoding.hpp"
 #include "scenarios/text/files.hpp"
 #include "sim/base/characters.hpp"
@@ -53,15 +56,23 @@ struct FoundFile {
 // Templates of Helm and Jinja are valid YAML only after rendering.
 bool has_template_marks(const std::string& text) { return text.find("{{") != std::string::npos || text.find("{%") != std::string::npos; }
 
+// The file without a check by the guard of the outputs. Its text is empty if it cannot be read or is too large to import.
+SourceFile unwatched_file(const std::string& path) {
+  const ReadWatch unwatched([](const std::string&) {});
+  std::string text = read_text(path, most_import_bytes).value_or("");
+  return {path, text.size() > most_import_bytes ? "" : std::move(text)};
+}
+
+tl::expected<Inputs, LoadFailure> try_import(const ClusterFiles& files, const std::vector<Setting>& settings) {
+  const ReadWatch unwatched([](const std::string&) {});
+  Inputs inputs{.scenario = unwatched_file(files.first()), .folder = std::filesystem::path(files.first()).parent_path().string()};
+  if (!is_deployment_file(inputs.scenario, embedded_catalogs())) return tl::unexpected(LoadFailure{});
+  return with_basis(std::move(inputs), settings, embedded_catalogs(), {}, files.others());
+}
+
 // Null if the files describe no cluster.
 SharedBasis imported_cluster(const ClusterFiles& files, const std::vector<Setting>& settings) {
-  const ReadWatch unwatched([](const std::string&) {});
-  const std::string& path = files.first();
-  auto text = read_text(path, most_import_bytes);
-  if (!text || text->size() > most_import_bytes) return nullptr;
-  Inputs inputs{.scenario = {path, std::move(*text)}, .folder = std::filesystem::path(path).parent_path().string()};
-  if (!is_deployment_file(inputs.scenario, embedded_catalogs())) return nullptr;
-  const auto whole = with_basis(std::move(inputs), settings, embedded_catalogs(), {}, files.others());
+  const auto whole = try_import(files, settings);
   return whole ? whole->basis : nullptr;
 }
 
@@ -71,19 +82,38 @@ bool is_or_has_cluster(const ClusterFiles& files, const std::vector<Setting>& se
   return imported_cluster(files, settings) != nullptr || (files.paths.size() > 1 && std::ranges::any_of(files.with_servers(), is_cluster));
 }
 
+// The form of a file. That of a template is the form of its other lines.
+Form form_without_templates(SourceFile file) {
+  std::istringstream lines(as_utf8(std::exchange(file.text, {})));
+  for (std::string line; std::getline(lines, line);)
+    if (!has_template_marks(line) || line.starts_with("{\"")) file.text += line + '\n';
+  return form_of(file, embedded_catalogs());
+}
+
+// Whether a file describes servers, even if the import refuses it. Files of other applications, lists of nodes and the like do not.
+bool has_servers(const SourceFile& file, Form form) {
+  if (form == Form::helm_values || form == Form::topology || form == Form::kafka) return true;
+  if (!describes_deployment(form)) return false;
+  if (form == Form::application) {  // Clients have such a file too, but they set no size of the cluster.
+    std::string letters = lowered(file.text);
+    std::erase_if(letters, [](char c) { return c < 'a' || c > 'z'; });
+    if (letters.find("clustersize") != std::string::npos) return true;
+  }
+  const auto imported = try_import({{file.name}}, {});
+  return imported || imported.error().outline != nullptr || (form == Form::compose && !has_only_other_programs(file));
+}
+
 std::optional<SourceFile> manifest_at(const std::string& path) {
   std::error_code ignored;
   if (path == "-" || !std::filesystem::is_regular_file(path, ignored)) return std::nullopt;
-  const ReadWatch unwatched([](const std::string&) {});
-  SourceFile file{path, read_text(path, most_import_bytes).value_or("")};
+  SourceFile file = unwatched_file(path);
   return has_manifests(file, embedded_catalogs()) ? std::optional(std::move(file)) : std::nullopt;
 }
 
 bool has_only_config_maps_and_secrets(const std::string& path) {
   std::error_code ignored;
   if (path == "-" || !has_name_of_data(path) || !std::filesystem::is_regular_file(path, ignored)) return false;
-  const ReadWatch unwatched([](const std::string&) {});
-  const std::string text = read_text(path, most_import_bytes).value_or("");
+  const std::string text = unwatched_file(path).text;
   if (text.find("ConfigMap") == std::string::npos && text.find("Secret") == std::string::npos) return false;
   const auto documents = read_documents({path, text});
   const auto holds_values = [](const Node& one) {
@@ -134,7 +164,7 @@ FoundFile found_file(const std::string& path) {
 
 class BatchReader {
  public:
-  enum class Purpose : std::uint8_t { run, find };
+  enum class Purpose : std::uint8_t { run, validate, gate };
   BatchReader(const Arguments& arguments, Purpose purpose) : arguments_(arguments), purpose_(purpose) {}
 
   BatchFiles read() {
@@ -156,6 +186,7 @@ class BatchReader {
     }
     std::erase_if(all_.skipped, [&](const std::string& path) { return paths_.contains(path); });
     find_skipped_clusters();
+    if (purpose_ != Purpose::gate) add_found_clusters();
     for (const std::string& folder : without_scenarios) refuse_if_unused(folder);
     return std::move(all_);
   }
@@ -164,8 +195,9 @@ class BatchReader {
   bool warns() const { return purpose_ == Purpose::run && !arguments_.quiet; }
   std::filesystem::path real_path(const std::string& path) { return std::filesystem::weakly_canonical(path, ignored_); }
 
+  bool is_covered(const std::string& path) { return paths_.contains(path) || imported_.contains(real_path(path)); }
+
   void find_skipped_clusters() {
-    const auto is_covered = [&](const std::string& path) { return paths_.contains(path) || imported_.contains(real_path(path)); };
     std::vector<ClusterFiles>& clusters = all_.skipped_clusters;
     std::vector<SourceFile> manifests;
     for (const std::string& path : data_) {
@@ -182,10 +214,38 @@ class BatchReader {
     std::erase_if(manifests, [&](const SourceFile& file) { return is_covered(file.name); });
     for (const SourceFile& file : manifests) all_.manifests.push_back(file.name);
     for (ClusterFiles& cluster : clusters_among(std::move(manifests), embedded_catalogs()))
-      if (is_or_has_cluster(cluster, arguments_.settings)) clusters.push_back(std::move(cluster));
+      (is_or_has_cluster(cluster, arguments_.settings) ? clusters : not_imported_).push_back(std::move(cluster));
     std::ranges::stable_sort(clusters, {}, [&](const ClusterFiles& cluster) { return std::ranges::find(data_, cluster.first()); });
     for (const std::string& path : all_.skipped)
       if (imported_.contains(real_path(path))) all_.named.insert(path);
+  }
+
+  // Each cluster gets a row. If the import refuses its files, that row shows the error.
+  void add_found_clusters() {
+    for (const auto& clusters : {std::exchange(all_.skipped_clusters, {}), not_imported_})
+      for (const ClusterFiles& cluster : clusters) add_scenario(cluster);
+    for (const ClusterFiles& cluster : left_clusters())
+      if (!is_covered(cluster.first())) add_scenario(cluster);
+    std::erase_if(all_.skipped, [&](const std::string& path) { return paths_.contains(path); });
+  }
+
+  // The skipped files that have servers. Kafka has a file for each server and for its topics, so those of a directory are one cluster.
+  std::vector<ClusterFiles> left_clusters() {
+    std::vector<ClusterFiles> all;
+    std::map<std::filesystem::path, std::size_t> kafka_of_directory;
+    for (const std::string& path : all_.skipped) {
+      const bool is_text = lowered(path).ends_with(".properties") || lowered(path).ends_with(".txt");
+      if (!(is_text || has_name_of_data(path)) || !can_be_read_again(path) || is_covered(path)) continue;
+      const SourceFile file = unwatched_file(path);
+      const Form form = form_without_templates(file);
+      if (!has_servers(file, form)) continue;
+      const std::filesystem::path directory = std::filesystem::path(path).parent_path();
+      if (form == Form::kafka && !kafka_of_directory.try_emplace(directory, all.size()).second)
+        all[kafka_of_directory.at(directory)].paths.push_back(path);
+      else
+        all.push_back({{path}});
+    }
+    return all;
   }
 
   // A folder without scenarios is fine if other operands name its clusters.
@@ -193,9 +253,8 @@ class BatchReader {
     const std::string prefix = (real_path(folder) / "").string();
     const auto is_inside = [&](const std::string& path) { return real_path(path).string().starts_with(prefix); };
     if (std::ranges::any_of(paths_, is_inside)) return;
-    if (purpose_ == Purpose::find && arguments_.command != Command::validate && std::ranges::any_of(paths_of(all_.skipped_clusters), is_inside))
-      return;
-    const std::string what = "the folder " + shown(folder) + " contains no scenario (a .yaml file with 'kind: Scenario')";
+    if (std::ranges::any_of(paths_of(all_.skipped_clusters), is_inside)) return;
+    const std::string what = "the folder " + shown(folder) + " contains no scenario, and no files of a cluster that 'nines import' can read";
     add_error(folder, Exit::input_or_output, {{{}, what}});
   }
 
@@ -247,7 +306,7 @@ class BatchReader {
   void add_error(const std::string& path, Exit exit, Errors errors) {
     if (!paths_.insert(path).second) return;
     all_.files.push_back({path, exit, std::move(errors)});
-    if (purpose_ == Purpose::find) return;
+    if (purpose_ != Purpose::run) return;
     for (const Error& error : all_.files.back().errors)
       if (error.place.file.empty())
         log_error(error.what);
@@ -277,7 +336,7 @@ class BatchReader {
     ByteWriter hashes;
     const auto add_part = [&](const std::string& name, const std::string& text) {
       const auto [known, is_new] = texts_.try_emplace({hash_of(text), text.size()}, all_.texts.size());
-      if (is_new) all_.texts.push_back(text);
+      if (is_new) all_.texts.push_back(without_comments(text));
       file.parts.emplace_back(name, known->second);
       hashes.text(name);
       hashes.word(known->first.first);
@@ -293,7 +352,8 @@ class BatchReader {
   BatchFiles all_;
   std::set<std::filesystem::path> imported_;  // The files that scenarios and clusters refer to.
   std::set<std::string> paths_;
-  std::vector<std::string> data_;  // The YAML and JSON files in the folders that are no scenarios.
+  std::vector<std::string> data_;           // The YAML and JSON files in the folders that are no scenarios.
+  std::vector<ClusterFiles> not_imported_;  // Manifests with servers that the import refuses.
   std::map<std::filesystem::path, std::size_t> folders_;
   std::map<std::pair<std::uint64_t, std::size_t>, std::size_t> texts_;  // By hash and length.
   std::error_code ignored_;
@@ -336,7 +396,10 @@ std::vector<std::string> paths_of(const std::vector<ClusterFiles>& clusters) {
 
 BatchFiles read_batch_files(const Arguments& arguments) { return BatchReader(arguments, BatchReader::Purpose::run).read(); }
 
-BatchFiles find_batch_files(const Arguments& arguments) { return BatchReader(arguments, BatchReader::Purpose::find).read(); }
+BatchFiles find_batch_files(const Arguments& arguments) {
+  using enum BatchReader::Purpose;
+  return BatchReader(arguments, arguments.command == Command::validate ? validate : gate).read();
+}
 
 std::vector<std::string> skipped_said(const BatchFiles& files) {
   std::vector<std::string> sentences, words;

@@ -1,4 +1,4 @@
-// The scenarios of a batch: those that the operands name, and those in the folders that they name. Each is read once, with the files that it names.
+// The clusters of a batch: those that the operands name, and those in the folders that they name. Each is read once, with the files that it names.
 #pragma once
 
 #include <cstddef>
@@ -37,7 +37,7 @@ struct BatchFiles {
   std::vector<std::string> skipped{};  // The paths of the other files in the folders.
   std::vector<std::string> texts{};    // Each once: many scenarios may name the same large trace.
   // The clusters that skipped files describe without a scenario, as Helm values do. Files that a scenario or
-  // another of these files refers to are not among them.
+  // another of these files refers to are not among them. Only the gate and journals up to version 0.5.0 have any.
   std::vector<ClusterFiles> skipped_clusters{};
   // The gate needs the next two members, and journals do not store them.
   std::vector<std::string> manifests{};  // All files that may be joined with their neighbours.
@@ -52,7 +52,7 @@ std::vector<ClusterFiles> joined_operands(const std::vector<std::string>& given)
 
 // Logs the errors and warnings of each file.
 BatchFiles read_batch_files(const Arguments& arguments);
-// The same without any log. A folder that has clusters but no scenario is an error only for `nines validate`.
+// The same without any log, for `nines validate` and the gate.
 BatchFiles find_batch_files(const Arguments& arguments);
 
 std::vector<std::string> paths_of(const std::vector<ClusterFiles>& clusters);  // Each path once.

@@ -78,7 +78,7 @@ void adopt_answers(Journal& journal) {
   });
   if (kept > 0)
     log_warning("the journal has " + analysis::counted(kept, "results") + " from another version of nines (" + builds_of(journal).back() +
-                "). To get all results from one version, delete the journal and start again");
+                "). To get all results from one version, start again with another output file");
 }
 
 Result<void> store_files(const BatchFiles& files, const Shard& shard, Journal& journal) {
@@ -123,7 +123,8 @@ std::optional<BatchAnswer> StoredAnswers::of(std::size_t file) const {
   const std::optional<Journal::Entry>& entry = entries_[file];
   if (!entry) return std::nullopt;
   auto answer = batch_answer_in(payload_of(*journal_, *entry), enforced_);
-  if (!answer) throw UnreadableJournal({{Place{}, "the journal's result for " + files_->files[file].path + " is damaged. Delete the journal"}});
+  if (!answer)
+    throw UnreadableJournal({{Place{}, "the journal's result for " + files_->files[file].path + " is damaged. Start again with another output file"}});
   return answer;
 }
 

@@ -90,12 +90,6 @@ BatchSummary::BatchSummary(const BatchFiles& files, const EachAnswer& answers) :
   from_.answer = title();
 }
 
-Exit BatchSummary::exit_if_enforced() const {
-  Exit exit = exit_;
-  for (const BatchAnswer& answer : answers_) exit = graver(exit, enforced_exit(answer.exit, answer.verdict));
-  return exit;
-}
-
 void BatchSummary::add_findings(const BatchAnswer& answer) {
   using Mark = analysis::AnswerLine::Mark;
   if (!answer.errors.empty()) findings_.push_back({answer.path, "Error", answer.error_said()});

@@ -18,7 +18,6 @@ class BatchSummary {
   BatchSummary(const BatchFiles& files, const EachAnswer& answers);
 
   Exit exit() const { return exit_; }
-  Exit exit_if_enforced() const;
   const analysis::Provenance& provenance() const { return from_; }
   const std::map<std::string, std::size_t>& counts() const { return counts_; }  // By BatchAnswer::status().
   const analysis::board::Board& board() const { return board_; }

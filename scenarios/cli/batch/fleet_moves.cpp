@@ -122,13 +122,4 @@ bool is_documentation(const std::string& path) {
   return endings.contains(name.extension().string()) || names.contains(name.string());
 }
 
-bool is_result_of_gate(const std::string& path) {
-  constexpr std::size_t beginning = 200;
-  const ReadWatch unwatched([](const std::string&) {});
-  const std::string text = read_text(path, beginning).value_or("?");
-  const std::string_view title = std::string_view(text).substr(text.starts_with("## ") ? 3 : 0);
-  const bool has_verdict = title.starts_with("Passed: ") || title.starts_with("Failed: ") || title.starts_with("Undecided: ");
-  return text.empty() || has_verdict || text.find(R"("tool": "nines")") != std::string::npos || text.find(R"(<testsuites name="nines")") != std::string::npos;
-}
-
 }  // namespace nines::scenarios

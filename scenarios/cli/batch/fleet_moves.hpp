@@ -21,6 +21,4 @@ FleetMoves moves_among(const std::set<std::string>& paths, const FleetChanges& c
 
 bool is_documentation(const std::string& path);  // Texts for people, pictures, and git's own files.
 
-bool is_result_of_gate(const std::string& path);  // Whether an earlier run has written it.
-
 }  // namespace nines::scenarios

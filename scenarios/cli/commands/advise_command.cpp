@@ -12,12 +12,15 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/advise.hpp"
+#include "scenarios/advise/answer/advice_board.hpp"
 #include "scenarios/advise/answer/advice_brief.hpp"
+#include "scenarios/advise/answer/advice_scorecards.hpp"
 #include "scenarios/advise/helm/helm_values.hpp"
 #include "scenarios/advise/reading.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/advise_inputs.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/load.hpp"
@@ -28,6 +31,7 @@
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/sweep/sweep_files.hpp"
 #include "scenarios/cli/view.hpp"
+#include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/report/sweep_designs.hpp"
 #include "scenarios/run/earlier_work.hpp"
@@ -39,15 +43,6 @@
 
 namespace nines::scenarios {
 namespace {
-
-// The file for the recommended scenario if the user names none: advice.yaml, or a name that is still free.
-std::string free_name(const Arguments& arguments) {
-  std::error_code ignored;
-  std::string name = "advice.yaml";
-  for (int next = 2; std::filesystem::exists(name, ignored) || is_same_file(name, arguments.space) || is_same_file(name, arguments.helm); ++next)
-    name = "advice-" + std::to_string(next) + ".yaml";
-  return name;
-}
 
 std::string advice_markdown(const Advice& advice, const analysis::Book& book, const Arguments& arguments) {
   if (advice.alternatives.empty()) return markdown(book);
@@ -139,6 +134,8 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
   const Arguments& arguments = inputs.arguments;
   const Advice advice = adviser.advise();
   analysis::Book book = book_of(advice);
+  const auto verdict = advice.choice ? verdict_of_choice(advice).kind : analysis::DesignVerdict::Kind::missed;
+  book.verdict = verdict_key(analysis::outcome_of(verdict));
   if (stop_asked()) {
     book.answer.next.emplace_back("No file was written.");
     const Exit printed = print_advice(advice, book, arguments);
@@ -148,6 +145,7 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     if (!write_with_trace(scenario_file, advice.scenario, relocated)) return Exit::input_or_output;
     book.answer.next.push_back(fmt::format("Wrote {}{}. Next, run: {}", scenario_file, relocated.copy ? " and " + relocated.copy->name : "",
                                            command_line("explain", scenario_file)));
+    if (std::string safer = safer_design_said(advice, book.answer.board.get()); !safer.empty()) book.answer.next.push_back(std::move(safer));
   }
   const bool writes_values = advice.choice && !arguments.helm.empty();
   const auto values = writes_values ? helm_values(advice, embedded_catalogs()) : Result<std::string>();
@@ -177,7 +175,7 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     log_errors(values.error());
     return Exit::usage;
   }
-  return advice.fits ? Exit::fine : Exit::expectation_failed;
+  return enforced_exit(advice.fits ? Exit::fine : Exit::expectation_failed, verdict, enforced_by(arguments));
 }
 
 }  // namespace
@@ -190,7 +188,7 @@ Exit advise(const Arguments& typed) {
   auto inputs = advice_inputs(typed);
   if (!inputs) return inputs.error();
   const Arguments& arguments = inputs->arguments;
-  const std::string scenario_file = arguments.write.empty() ? free_name(arguments) : arguments.write;
+  const std::string scenario_file = arguments.write.empty() ? default_advice_file : arguments.write;
   const Relocation relocated = relocation(*inputs, scenario_file);
   const auto needs = needs_of(*inputs, relocated);
   if (!needs) return needs.error();

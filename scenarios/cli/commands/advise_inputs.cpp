@@ -7,19 +7,19 @@
 
 #include <fmt/format.h>
 
-#include "analysis/export/pending_file.hpp"
 #include "analysis/export/run_reading.hpp"
 #include "analysis/export/sweep_reading.hpp"
 #include "scenarios/advise/advice_answer.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/cli/commands/advise_process.hpp"
-#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/cli/commands/requirements.hpp"
+#include "scenarios/cli/output_file.hpp"
 #include "scenarios/import/from.hpp"
 #include "scenarios/report/paper.hpp"
+#include "scenarios/text/comments.hpp"
 #include "scenarios/text/csv.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
@@ -121,9 +121,12 @@ std::string path_from(const std::string& new_file, const std::filesystem::path& 
   return (between.empty() ? whole : (between / whole.filename()).lexically_normal()).string();
 }
 
+// A result stores its files without their comments.
+bool is_same_text(const std::string& one, const std::string& other) { return without_comments(one) == without_comments(other); }
+
 bool file_holds(const std::filesystem::path& file, const std::string& text) {
   std::error_code ignored;
-  return std::filesystem::is_regular_file(file, ignored) && read_text(file.string(), csv_most_bytes).value_or("") == text;
+  return std::filesystem::is_regular_file(file, ignored) && is_same_text(read_text(file.string(), csv_most_bytes).value_or(""), text);
 }
 
 // A name next to `new_file` that is free, or whose file has this text already.
@@ -191,9 +194,9 @@ Relocation relocation(const AdviceInputs& inputs, const std::string& new_file) {
 }
 
 bool write_with_trace(const std::string& file, const std::string& text, const Relocation& relocated) {
-  auto written = relocated.copy ? analysis::write_file(relocated.copy->name, relocated.copy->text) : Result<void>();
+  auto written = relocated.copy ? write_output(relocated.copy->name, relocated.copy->text) : Result<void>();
   for (const SourceFile& copy : relocated.catalog_copies)
-    if (written) written = analysis::write_file(copy.name, copy.text);
+    if (written) written = write_output(copy.name, copy.text);
   if (written) written = write_editable(file, text);
   if (!written) log_errors(written.error());
   return written.has_value();
@@ -239,8 +242,10 @@ bool has_same_start(const analysis::Provenance& from, const std::string& operand
   const SharedBasis stored = attached_basis(from.attachments).value_or(nullptr);
   if (!now || (now->basis && (!stored || stored->text != now->basis->text))) return false;
   const auto files = read_catalog_files(catalog_paths(now->scenario, {}), *now);
-  const auto is_stored = [&](const SourceFile& file) { return attached(from.attachments, file.name).value_or(SourceFile{}).text == file.text; };
-  return now->scenario.text == start->text && files && std::all_of(files->begin(), files->end(), is_stored);
+  const auto is_stored = [&](const SourceFile& file) {
+    return is_same_text(attached(from.attachments, file.name).value_or(SourceFile{}).text, file.text);
+  };
+  return is_same_text(now->scenario.text, start->text) && files && std::all_of(files->begin(), files->end(), is_stored);
 }
 
 }  // namespace nines::scenarios

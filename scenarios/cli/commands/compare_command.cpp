@@ -20,6 +20,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/recall.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/result_file.hpp"
 #include "scenarios/cli/signals.hpp"
@@ -31,6 +32,7 @@
 #include "scenarios/compare/files/settings_gate.hpp"
 #include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/compare/gate_rules.hpp"
+#include "scenarios/import/kubernetes/lists.hpp"
 #include "scenarios/report/paper.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/text/files.hpp"
@@ -97,7 +99,7 @@ Exit refuse_lone_outline(const Arguments& arguments, const std::vector<Contender
 // Two versions of one file describe a new cluster if only the later one has servers. This fills both sides.
 bool add_first_cluster(const Arguments& arguments, Compared& compared) {
   const std::vector<std::string>& operands = arguments.operands;
-  if (!arguments.gate || !arguments.gates.is_in_place || operands.size() != 2 || !compared.files.empty()) return false;
+  if (!arguments.gates.policy || arguments.no_in_place || operands.size() != 2 || !compared.files.empty()) return false;
   if (!std::ranges::all_of(operands, can_be_read_again)) return false;
   const auto text = read_text(operands.front(), most_import_bytes);
   if (!text || !has_only_other_programs({operands.front(), *text})) return false;
@@ -208,10 +210,33 @@ Exit answer_stored_scenarios_again(std::vector<Contender>& all) {
   return Exit::fine;
 }
 
+// The name that the user has given the scenario. Empty for a deployment file, whose scenario is called after the file.
+std::string given_name(const Contender& one) {
+  if (!one.source) return {};
+  const SourceFile& file = one.inputs().scenario;
+  return text_below(parse_yaml(file.text, file.name).value_or(Node{}), {"metadata", "name"});
+}
+
+// Only scenarios with different names are two designs. Anything else may be one running cluster before and after a change.
+bool are_unrelated(const Contender& base, const Contender& head) {
+  const std::string before = given_name(base), after = given_name(head);
+  return !before.empty() && !after.empty() && before != after;
+}
+
+// Without a gate, a comparison asks which design to choose. So one design that fits is enough.
+analysis::DesignVerdict::Kind best_verdict(const analysis::Book& book) {
+  auto best = analysis::DesignVerdict::Kind::cannot_work;
+  for (const analysis::Book::Design& design : book.designs) best = std::min(best, design.verdict.value_or(analysis::DesignVerdict{}).kind);
+  return best;
+}
+
 // Empty unless a gate without a policy has failed a change that the policy passes.
 std::string hint_at_policy(const std::vector<Contender>& all, const Gated& gated, const GateRules& rules) {
   if (rules.policy || rules.named || analysis::worst(gated.gates) != analysis::Verdict::failed) return {};
-  const GateRules safety{.tolerances = {}, .policy = Policy::safety, .fails_unjudged = rules.fails_unjudged, .is_in_place = rules.is_in_place};
+  const GateRules safety{.tolerances = {},
+                         .policy = Policy::safety,
+                         .fails_unjudged = rules.fails_unjudged,
+                         .is_in_place = rules.is_in_place || !are_unrelated(all.front(), all.back())};
   const Gated by_policy = gate(all.front().side, all.back().side, safety);
   if (analysis::worst(by_policy.gates) != analysis::Verdict::passed) return {};
   if (by_policy.may_matter > 0 || !by_policy.uncertain.empty())
@@ -323,9 +348,9 @@ bool compares_outlines(const Arguments& arguments) {
 
 GateRules rules_of(const Arguments& arguments) {
   GateRules rules = arguments.gates;
-  rules.is_in_place = rules.is_in_place || !arguments.base.empty();
+  rules.is_in_place = !arguments.no_in_place && (rules.policy || !arguments.base.empty());
   rules.has_real_paths = !arguments.base.empty();
-  rules.enforces = arguments.enforce;
+  rules.enforces = !arguments.no_enforce;
   return rules;
 }
 
@@ -342,6 +367,8 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   listen_to_signals();
   GateRules rules = rules_of(arguments);
   rules.has_real_paths = rules.has_real_paths || has_moved;
+  const bool is_one_cluster = arguments.gates.is_in_place || !arguments.base.empty() || !files.empty() || !are_unrelated(all.front(), all.back());
+  rules.is_in_place = rules.is_in_place && is_one_cluster;
   if (all.front().outlined) {
     compare_settings(rules, compared);
     return Exit::fine;
@@ -356,9 +383,10 @@ Exit compare_sides(const Arguments& arguments, Compared& compared) {
   if (is_new && rules.enforces) gated.gates.insert(gated.gates.begin(), gate_of_new_cluster(all.back(), request()));
   if (is_new && arguments.gate) add_to_gate(changes_of_new_cluster(compared, rules), rules, gated);
   book = book_of(all, gated, arguments);
+  if (!arguments.gate) book.verdict = verdict_key(analysis::outcome_of(best_verdict(book)));
   if (is_new && adopted.empty() && gated.confirmed == 0 && arguments.gate && analysis::worst(gated.gates) == analysis::Verdict::passed)
     book.answer.title = std::string(std::ranges::count(notes, repaired_note) > 0 ? "Passed: the cluster is repaired" : "Passed: the cluster is new") +
-                        (rules.enforces ? ", and its design is not ruled out." : ". Use --enforce to check its design.");
+                        (rules.enforces ? ", and its design is not ruled out." : ". Its design was not checked.");
   if (arguments.out.empty()) book.brief.next.emplace_back("Add -o compared.html to get charts.");
   if (!arguments.gate && arguments.operands.size() > 1 && std::ranges::none_of(all, &Contender::is_stored) && others.answered_again.empty())
     book.brief.next.push_back("For a replay, run: " + command_line("incident", arguments.operands[0], arguments.operands[1], arguments.settings) +
@@ -394,9 +422,10 @@ Exit deliver(const Arguments& arguments, const Compared& compared, AnswerWriter&
   }
   std::string shown = format == Format::table ? text(book, view_of(arguments)) : text_in(format);
   if (format == Format::markdown) shown = analysis::shortened(std::move(shown), analysis::most_of_a_comment);
-  if (const Exit printed = print(shown); printed != Exit::fine) exit = printed;
+  if (const Exit printed = format == Format::github ? print_annotations(shown) : print(shown); printed != Exit::fine) exit = printed;
   if (format == Format::github && !write_summary(markdown_of(book, arguments))) exit = Exit::input_or_output;
-  if (exit != Exit::fine || !arguments.gate) return exit;
+  if (exit != Exit::fine) return exit;
+  if (!arguments.gate) return enforced_exit(exit, best_verdict(book), enforced_by(arguments));
   switch (analysis::worst(gated.gates)) {
     case analysis::Verdict::failed: return Exit::comparison_regression;
     case analysis::Verdict::undecided: return Exit::expectation_undecided;

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "analysis/export/pending_file.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/catalog/reader/client_library.hpp"
@@ -16,6 +15,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/commands/file_check.hpp"
 #include "scenarios/cli/commands/list_overview.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
@@ -29,6 +29,7 @@
 #include "scenarios/text/suggest.hpp"
 #include "sim/base/characters.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -145,7 +146,9 @@ CheckedFile checked_operand(const BatchFile& file, const std::vector<Setting>& s
 
 }  // namespace
 
-Exit print(const std::string& text) {
+Exit print(const std::string& text) { return print_annotations(without_commands(text)); }
+
+Exit print_annotations(const std::string& text) {
   const auto written = write_standard_output(with_json_escapes(text));
   if (written) return Exit::fine;
   log_errors(written.error());
@@ -161,6 +164,7 @@ std::optional<Command> command_called(const std::string& name) {
 
 Exit validate(const Arguments& arguments) {
   Exit exit = Exit::fine;
+  auto worst = analysis::DesignVerdict::Kind::met;
   std::vector<std::vector<std::string>> verdicts, values;
   for (const BatchFile& found : files_to_validate(arguments)) {
     const std::string& operand = found.path;
@@ -184,6 +188,7 @@ Exit validate(const Arguments& arguments) {
     const CheckedDesign design = check_design(*file.scenario);
     verdicts.back()[4] = design.words;
     verdicts.back()[5] = design.key;
+    if (!arguments.explain) worst = std::max(worst, design.kind);  // --explain prints values instead of the verdict.
     if (!arguments.quiet)
       for (const std::string& flaw : design.flaws) log_warning(fmt::format("{}: {}", operand, flaw));
     for (const Explanation& one : file.scenario->explanations) values.push_back({one.path, one.value, one.source});
@@ -194,7 +199,7 @@ Exit validate(const Arguments& arguments) {
   names.resize(format == Format::csv ? 4 : format == Format::json || format == Format::jsonl ? 6 : 5);
   for (std::vector<std::string>& row : verdicts) row.resize(names.size());
   const Exit printed = print(arguments.explain ? rows_as(format, {"path", "value", "source"}, values) : rows_as(format, names, verdicts));
-  return exit == Exit::fine ? printed : exit;
+  return enforced_exit(exit == Exit::fine ? printed : exit, worst, enforced_by(arguments));
 }
 
 Exit list(const Arguments& arguments) {
@@ -242,7 +247,7 @@ Exit list(const Arguments& arguments) {
 Exit schema(const Arguments& arguments) {
   const std::string text = arguments.format == Format::markdown ? format_page() : json_schema();
   if (arguments.out.empty()) return print(text);
-  if (const auto written = analysis::write_file(arguments.out, text); !written) {
+  if (const auto written = write_output(arguments.out, text); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }

@@ -4,6 +4,7 @@
 #include "analysis/why/picture.hpp"
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/commands.hpp"
+#include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/request.hpp"
@@ -54,7 +55,9 @@ Exit explain(const Arguments& arguments) {
     std::erase_if(book.answer.lines, [](const analysis::AnswerLine& line) { return line.figure == "Evidence" || line.figure == "Clients"; });
   const Exit printed = format == Format::table ? print(book, arguments) : print(explanation_text(evaluation, book, format));
   const Exit ended = exit_after({explained.stop, explained.broken});
-  return ended != Exit::fine ? ended : written ? printed : Exit::input_or_output;
+  const Exit exit = ended != Exit::fine ? ended : written ? printed : Exit::input_or_output;
+  if (book.designs.empty()) return exit;  // A diagram and the deviations from the reference have no verdict.
+  return enforced_exit(exit, book.designs.front().verdict.value_or(analysis::DesignVerdict{}).kind, enforced_by(arguments));
 }
 
 }  // namespace nines::scenarios

@@ -284,15 +284,22 @@ CheckedDesign check_design(const Scenario& scenario) {
                         fmt::format("The cluster is too small, and sustains only {} of the required {}.", said(evaluation.capacity(c), c), said(load, c))});
   std::vector<analysis::Expectation> judged = evaluation.check(lines);
   std::erase_if(judged, [](const analysis::Expectation& line) { return line.verdict == analysis::Verdict::undecided; });
-  const analysis::DesignVerdict verdict = analysis::verdict_of(judged, alarms);
+  analysis::DesignVerdict verdict = analysis::verdict_of(judged, alarms);
+  verdict.requirements = scenario.expect.size();
+  verdict.scope.left_out = known_scope(scenario).left_out;
+  weigh_unread(verdict);
 
-  CheckedDesign design{std::string(analysis::key_of(verdict.kind)), {}, {}};
+  CheckedDesign design{std::string(analysis::key_of(verdict.kind)), {}, {}, verdict.kind};
   for (const analysis::Expectation& line : verdict.missed) design.flaws.push_back(analysis::miss_said(line));
   for (const analysis::Alarm& alarm : alarms)
     if (std::none_of(scenario.warnings.begin(), scenario.warnings.end(), [&](const Error& warning) { return warning.what + '.' == alarm.text; }))
       design.flaws.push_back(alarm.text);
   const std::size_t open = scenario.expect.size() - judged.size();
-  if (!verdict.is_met()) {
+  const std::vector<std::string> left_out = left_out_said(verdict.scope.left_out);
+  if (verdict.depends_on_unread()) {
+    design.words = "is undecided, because a setting was not read";
+    design.flaws.insert(design.flaws.begin(), left_out.begin(), left_out.end());
+  } else if (!verdict.is_met()) {
     using enum analysis::DesignVerdict::Kind;
     design.words = verdict.kind == missed ? "misses a requirement" : verdict.kind == unsupported ? "is not supported" : "cannot work";
   } else if (open > 0) {
@@ -300,7 +307,6 @@ CheckedDesign check_design(const Scenario& scenario) {
     if (!judged.empty())
       design.words = fmt::format("meets {} of {} requirements (use nines run to check the rest)", judged.size(), scenario.expect.size());
   } else if (!judged.empty()) {
-    const std::vector<std::string> left_out = left_out_said(known_scope(scenario).left_out);
     design.words = left_out.empty() ? "meets every requirement" : "meets every requirement in the part that is checked";
     design.flaws.insert(design.flaws.begin(), left_out.begin(), left_out.end());
   }

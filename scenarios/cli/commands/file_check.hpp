@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/import/cluster_files.hpp"
 
@@ -24,9 +25,10 @@ CheckedFile check_files(const ClusterFiles& files, const std::vector<Setting>& s
 
 // The verdict on a design, as far as it needs no solved or simulated availability.
 struct CheckedDesign {
-  std::string key;                 // That of the verdict, or "met_so_far" if only a run can judge some requirements.
-  std::string words;               // Empty for a design that works and has no requirements.
-  std::vector<std::string> flaws;  // Missed requirements, and the alarms that the file's warnings do not repeat.
+  std::string key;                       // That of the verdict, or "met_so_far" if only a run can judge some requirements.
+  std::string words;                     // Empty for a design that works and has no requirements.
+  std::vector<std::string> flaws;        // Missed requirements, and the alarms that the file's warnings do not repeat.
+  analysis::DesignVerdict::Kind kind{};  // It is `met` for "met_so_far" too.
 };
 
 CheckedDesign check_design(const Scenario& scenario);

@@ -17,6 +17,7 @@
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/own_output.hpp"
 #include "scenarios/compare/files/file_checks.hpp"
 #include "scenarios/compare/files/fleet_answer.hpp"
 #include "scenarios/compare/files/settings_gate.hpp"
@@ -88,7 +89,7 @@ std::string replaced_input(const Arguments& arguments) {
     for (const std::string& folder : arguments.operands) {
       const std::string inside = (std::filesystem::weakly_canonical(std::filesystem::absolute(folder), ignored) / "").string();
       const bool is_inside = std::filesystem::weakly_canonical(std::filesystem::absolute(output), ignored).string().starts_with(inside);
-      if (is_inside && std::filesystem::is_regular_file(output, ignored) && !is_result_of_gate(output)) return output;
+      if (is_inside && std::filesystem::is_regular_file(output, ignored) && !is_own_output(output)) return output;
     }
   return {};
 }

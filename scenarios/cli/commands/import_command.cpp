@@ -8,12 +8,12 @@
 
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/catalog/reader/product.hpp"
-#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/load.hpp"
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/output.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
 #include "scenarios/import/helm/chart_version.hpp"
 #include "scenarios/import/cities.hpp"
 #include "scenarios/import/documents.hpp"

@@ -20,6 +20,7 @@
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/incident/incident_pair.hpp"
 #include "scenarios/incident/incident_report.hpp"
+#include "scenarios/run/source/stored_texts.hpp"
 #include "scenarios/schema/scaling.hpp"
 
 namespace nines::scenarios {
@@ -194,9 +195,9 @@ Exit incident(const Arguments& arguments) {
   provenance.scenario_text = loaded->text;
   provenance.command = arguments.canonical();
   provenance.seed = scenario.simulation.seed;
-  const auto written =
-      out->write([&](Format format) { return text_of(*played, scenario, format); },
-                 [&](const AnswerFile& file) { return timeline_files->at(file.path).finish(played->deployment, played->timeline, provenance); });
+  const auto written = out->write(
+      [&](Format format) { return text_of(*played, scenario, format); },
+      [&](const AnswerFile& file) { return timeline_files->at(file.path).finish(played->deployment, played->timeline, without_comments(provenance)); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
   Exit printed = Exit::fine;

@@ -1,9 +1,6 @@
 #include <algorithm>
-#include <filesystem>
 #include <string>
-#include <system_error>
 
-#include "analysis/export/pending_file.hpp"
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/file_guard.hpp"
@@ -12,6 +9,7 @@
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/commands/starter.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/text/suggest.hpp"
 
@@ -100,11 +98,6 @@ Exit write_values_of(const std::string& text, const Arguments& arguments) {
 Exit init(const Arguments& arguments) {
   const bool is_copy = !arguments.operands.empty() && !arguments.out.empty() && !is_same_file(arguments.operands.front(), arguments.out);
   const std::string path = arguments.operands.empty() || is_copy ? arguments.out : arguments.operands.front();
-  std::error_code ignored;
-  if (!path.empty() && std::filesystem::exists(path, ignored)) {
-    log_error("'" + path + "' already exists, so it was not overwritten");
-    return Exit::input_or_output;
-  }
   const std::string name = is_copy ? arguments.operands.front() : "", kind = name.substr(0, name.find('/'));
   const bool is_catalog = kind != name && !library_file(name);
   const auto text = is_catalog ? built_in_catalog(arguments) : is_copy ? built_in_text(arguments) : text_for(arguments);
@@ -115,7 +108,7 @@ Exit init(const Arguments& arguments) {
   }
   if (const Exit written = write_values_of(*text, arguments); written != Exit::fine) return written;
   if (path.empty()) return print(*text);
-  if (const auto written = analysis::write_file(path, *text); !written) {
+  if (const auto written = write_editable(path, *text); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }

@@ -10,6 +10,7 @@
 #include "scenarios/cli/commands.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/incident/observed/drill.hpp"
@@ -48,7 +49,7 @@ Exit write_drill(const Arguments& arguments, const Scenario& scenario, const Dri
   if (arguments.incident.clients) sampling.clients = static_cast<std::uint32_t>(*arguments.incident.clients);
   const std::string next = arguments.canonical() + " --observed requests.csv -o drill.html";
   const DrillPods pods{helm_pods(scenario), helm_broker_container};
-  const auto written = analysis::write_file(arguments.observed.drill, drill_text(scenario, drill, forecast, sampling, pods, next));
+  const auto written = write_output(arguments.observed.drill, drill_text(scenario, drill, forecast, sampling, pods, next));
   if (!written) return logged_as(Exit::input_or_output, written.error());
   DrillAnswer answer = planned_drill(scenario, drill, forecast, sampling);
   answer.book.answer.next = {"The instructions are in " + shown(arguments.observed.drill) + '.'};

@@ -2,9 +2,7 @@
 #include <array>
 #include <cctype>
 #include <filesystem>
-#include <fstream>
 #include <string>
-#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -15,22 +13,14 @@
 #include "scenarios/cli/commands/report_designs.hpp"
 #include "scenarios/cli/commands/report_inputs.hpp"
 #include "scenarios/cli/commands/report_page.hpp"
+#include "scenarios/cli/file_guard.hpp"
 #include "scenarios/cli/signals.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/output_file.hpp"
+#include "scenarios/cli/private_folders.hpp"
 
 namespace nines::scenarios {
 namespace {
-
-constexpr const char* default_file = "report.html";
-
-// Whether there is no such file yet, or a page that this command wrote. Other files are not overwritten.
-bool may_be_written(const std::string& path) {
-  std::error_code ignored;
-  if (!std::filesystem::is_regular_file(path, ignored)) return true;
-  std::string begin(2000, ' ');
-  std::ifstream(path, std::ios::binary).read(begin.data(), static_cast<std::streamsize>(begin.size()));
-  return begin.find(R"(<meta name="generator" content="nines report">)") != std::string::npos;
-}
 
 // Whether the name promises a file that is not HTML.
 bool is_other_format(const std::string& path) {
@@ -60,11 +50,7 @@ Designs compared_answers(const std::vector<Reported>& subjects) {
 
 Exit report(const Arguments& arguments) {
   if (!arguments.write.empty() || arguments.format || arguments.full || !arguments.sweep.only.empty()) return report_designs(arguments);
-  const std::string path = arguments.out.empty() ? default_file : arguments.out;
-  if (!may_be_written(path)) {
-    log_error(shown(path) + " already exists and was not written by nines report, so it is not overwritten. Choose another file with -o");
-    return Exit::input_or_output;
-  }
+  const std::string path = arguments.out.empty() ? default_report_file : arguments.out;
   if (is_other_format(path)) {
     log_error("nines report writes HTML, so " + shown(path) + " must end in .html. For a PDF, open the page in a browser and print it to a file");
     return Exit::usage;
@@ -87,7 +73,8 @@ Exit report(const Arguments& arguments) {
     log_error("interrupted, so nothing was written");
     return Exit::interrupted;
   }
-  if (const auto written = analysis::write_file(path, report_page(std::move(subjects), std::move(designs))); !written) {
+  const std::string page = without_private_folders(report_page(std::move(subjects), std::move(designs)), named_paths(arguments));
+  if (const auto written = write_output(path, page); !written) {
     log_errors(written.error());
     return Exit::input_or_output;
   }

@@ -28,6 +28,7 @@
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/sweep/aims.hpp"
 #include "scenarios/sweep/axis_words.hpp"
+#include "scenarios/sweep/board/sweep_board.hpp"
 #include "scenarios/sweep/selection.hpp"
 #include "scenarios/sweep/standings.hpp"
 
@@ -115,11 +116,14 @@ MaybeChosen best_design(const std::string& file, const StoredSpace& stored, cons
     return ChosenDesign{space.settings(*point), "The advised design"};
   }
   const SweepResult result(space, stored_rows(space, stream));
-  const auto& pick = result.overview().pick();
-  if (!pick)
-    return page_refused(file + " has no best design, because there are no expectations or no design has figures. Choose one with --only", Exit::usage);
-  if (!pick->missed.empty()) log_warning("no design of " + file + " meets every expectation. This one comes closest");
-  return ChosenDesign{pick_settings(stored.sweep.source, space, result.overview()), pick->missed.empty() ? "The best design" : "The closest design"};
+  const Overview& overview = result.overview();
+  const analysis::board::Board board = board::sweep_board(space, overview, result.rows());
+  const std::optional<std::uint64_t> point = headline_point(overview, board);
+  if (!point) return page_refused(file + " has no best design. Choose one with --only", Exit::usage);
+  const bool fits = overview.verdict_of_fit() == analysis::Verdict::passed;
+  if (!fits) log_warning("no design of " + file + " meets every expectation. This one comes closest");
+  if (board.safer_row) log_warning("this design does not survive a zone outage. " + safer_design_hint(board));
+  return ChosenDesign{written_settings(stored.sweep.source, space, overview, *point), fits ? "The best design" : "The closest design"};
 }
 
 // The new file needs neither the result nor the files that its scenario was read from.

@@ -11,6 +11,7 @@
 #include "scenarios/cli/request.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/run/earlier_work.hpp"
+#include "scenarios/text/comments.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -54,7 +55,7 @@ PageSubject with_page_effort(PageSubject subject) {
 bool is_unchanged(const std::string& operand, const std::string& text) {
   if (!can_be_read_again(operand)) return false;
   const auto inputs = read_inputs(operand);
-  return inputs && inputs->scenario.text == text;
+  return inputs && without_comments(inputs->scenario.text) == without_comments(text);
 }
 
 PageSubject stored_subject(const Loaded& loaded, const std::string& file, const std::string& original, std::vector<Setting> more) {

@@ -31,6 +31,7 @@
 #include "scenarios/cli/summary.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/run/earlier_work.hpp"
+#include "scenarios/run/source/stored_texts.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
@@ -153,23 +154,23 @@ Exit run_scenario(const Arguments& typed) {
   const auto gates = with_workspace_paths(verdict_gates(verdict, report.expectations, enforced_by(arguments), scenario.file));
   line.clear();
 
-  const auto written = out->write(
-      [&](Format format) { return text_of(report, gates, format); },
-      [&](const AnswerFile& file) { return run_files->at(file.path).finish(report.provenance, report.metrics, report.self_checks, report.raised); },
-      [&] { return page_of_run(arguments, *loaded->source, report); });
+  const auto written =
+      out->write([&](Format format) { return text_of(report, gates, format); },
+                 [&](const AnswerFile& file) {
+                   return run_files->at(file.path).finish(without_comments(report.provenance), report.metrics, report.self_checks, report.raised);
+                 },
+                 [&] { return page_of_run(arguments, *loaded->source, report); });
   if (!written) log_errors(written.error());
   const Format format = arguments.format.value_or(Format::table);
   std::string text = format == Format::table ? report_text(report, arguments) : text_of(report, gates, format);
   if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
   const bool shows_gates = format == Format::junit || format == Format::github || writes(arguments, Format::junit);
-  if (shows_gates && std::ranges::none_of(gates, &analysis::Gate::counts) && !arguments.quiet)
-    log_warning("this scenario has no expectations, so nothing is checked. Add them under 'expect:'");
-  Exit printed = print(text);
+  if (shows_gates && verdict.requirements == 0 && !arguments.quiet)
+    log_warning("this scenario has no expectations, so no requirement is checked. Add them under 'expect:'");
+  Exit printed = format == Format::github ? print_annotations(text) : print(text);
   if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;
   report_broken(evaluation, arguments);
-  const Exit enforced = enforced_exit(exit_of_run(evaluation), verdict);
-  Exit exit = arguments.enforce ? enforced : exit_of_run(evaluation);
-  if (written && printed == Exit::fine) printed = suggest_enforce(arguments, exit, enforced);
+  Exit exit = enforced_exit(exit_of_run(evaluation), verdict.kind, enforced_by(arguments));
   if (exit != Exit::internal_error && (!written || printed != Exit::fine)) exit = Exit::input_or_output;
   return exit;
 }

@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include <fmt/format.h>
+
 #include "scenarios/cli/answer_files.hpp"
 #include "scenarios/cli/batch/batch_files.hpp"
 #include "scenarios/cli/options/command_table.hpp"
 #include "scenarios/cli/options/words.hpp"
+#include "scenarios/cli/sweep/sweep_files.hpp"
 #include "scenarios/compare/steps.hpp"
 
 namespace nines::scenarios {
@@ -32,7 +35,6 @@ std::string check_operands(const Arguments& arguments) {
 void check_compare(const Arguments& arguments, const Wrong& wrong) {
   if (arguments.operands.empty()) return;
   if (arguments.operands.size() > 100) wrong("nines compare accepts at most 100 scenarios");
-  if (arguments.enforce && !arguments.gate) wrong("--enforce needs --policy safety or --gate");
   if (arguments.gates.counts_all_changes && !arguments.gate) wrong("--all-changes needs --policy safety or --gate");
   const auto needs_policy = [&](const std::string& word) { return !arguments.gate || !word.starts_with(change_prefix); };
   if (!arguments.gates.policy && (arguments.gates.is_in_place || std::ranges::any_of(arguments.gates.confirmed, needs_policy)))
@@ -73,7 +75,7 @@ void check_submit(const Arguments& arguments, const Wrong& wrong) {
   const SubmitOptions& submit = arguments.submit;
   if (!arguments.has_typed("engine")) wrong("--engine is missing. Use --engine slurm or --engine kubernetes");
   if (!arguments.has_typed("shards")) wrong("--shards is missing. Give the number of shards with --shards N");
-  if (arguments.answer_paths.empty()) wrong("-o is missing. Use -o RESULT to name the file that the shards and the merge write");
+  if (journal_of(arguments).empty()) wrong("-o is missing. Use -o RESULT to name the file that the shards and the merge write");
   if (submit.engine == Engine::kubernetes && submit.image.empty())
     wrong("--image is missing. Use --image NAME with an image that has nines in its PATH");
   if (submit.engine != Engine::kubernetes && !submit.image.empty()) wrong("--image needs --engine kubernetes");
@@ -86,7 +88,7 @@ void check_submit(const Arguments& arguments, const Wrong& wrong) {
 }
 
 void check_sweep(const Arguments& arguments, const Wrong& wrong) {
-  if (!arguments.answer_paths.empty()) return;
+  if (!journal_of(arguments).empty()) return;
   if (arguments.sweep.shard && arguments.sweep.shard->of > 1)
     wrong("a shard needs -o, the file that 'nines merge' writes, because its journal is stored next to that file");
   if (arguments.sweep.resume) wrong("--resume needs -o, because the journal is stored next to that file");
@@ -115,8 +117,7 @@ void check_observed(const Arguments& arguments, const Wrong& wrong) {
   const std::string own = observed.log.empty() ? "--drill" : "--observed";
   if (!observed.drill.empty() && !observed.log.empty()) wrong("use either --drill or --observed, not both");
   if (is_drill && !arguments.has_typed("fault")) wrong(own + " needs --fault, such as --fault node-loss");
-  for (const char* option :
-       {"rate", "length", "flow-control", "method", "years", "relative-error", "max-time", "only-replication", "helm", "slo", "enforce"})
+  for (const char* option : {"rate", "length", "flow-control", "method", "years", "relative-error", "max-time", "only-replication", "helm", "slo"})
     if (arguments.has_typed(option)) wrong(own + " cannot be combined with --" + option);
   for (const Format format : {Format::hdf5, Format::jsonl, Format::junit, Format::github, Format::html})
     if ((arguments.format == format || writes(arguments, format)) && (format != Format::html || !is_drill))
@@ -137,6 +138,8 @@ void check_arguments(const Arguments& arguments, Errors& errors) {
   const Wrong wrong = [&](std::string what) { errors.push_back({Place{}, std::move(what)}); };
   if (std::string what = check_operands(arguments); !what.empty()) wrong(std::move(what));
   for (std::string& what : wrong_answer_files(arguments)) wrong(std::move(what));
+  for (const std::string option : {"enforce", "in-place"})
+    if (arguments.has_typed(option) && arguments.has_typed("no-" + option)) wrong(fmt::format("use either --{0} or --no-{0}, not both", option));
   switch (arguments.command) {
     case Command::run:
       check_observed(arguments, wrong);

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -169,7 +171,8 @@ struct Arguments {
   std::string helm;  // The file for Helm values.
   bool against_reference = false;
   bool gate = false;
-  bool enforce = false;  // The exit code and JUnit follow the verdict.
+  bool no_enforce = false;   // The exit code and JUnit follow only `expect:` and the checks of a gate, not the verdict.
+  bool no_in_place = false;  // A policy does not check the step from the first cluster to the second.
   GateRules gates;
   std::string base;    // The revision of git from which nines compare takes the first side.
   std::string listen;  // The address of nines serve.
@@ -189,6 +192,9 @@ struct Arguments {
   std::string recorded_operand;
 
   Ranks* ranks = nullptr;  // The processes that mpirun started. Null without mpirun.
+
+  // The files that the command has read so far. All copies of the arguments share the list.
+  std::shared_ptr<std::set<std::string>> read_paths = std::make_shared<std::set<std::string>>();
 
   int threads() const;
   bool has_typed(std::string_view option) const;

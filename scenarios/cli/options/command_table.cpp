@@ -34,7 +34,7 @@ constexpr CommandText command_rows[] = {
     {Command::compare, "compare", "compare FILE|NAME FILE|NAME... [options]", "compare designs, or check a change in CI",
      "The command compares the availability, throughput and cost of two or more scenarios. With --policy or --gate, the command fails if the second "
      "scenario is worse than the first.",
-     "nines compare clusters/ --base origin/main --policy safety --enforce; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
+     "nines compare clusters/ --base origin/main --policy safety; nines compare main.yaml branch.yaml --gate --tolerance cost.month=5%", compare},
     {Command::sweep, "sweep", "sweep FILE|NAME [options]", "evaluate many variants of a scenario",
      "List the values to try with --vary, or under 'sweep:' in the scenario. The result shows the trade-off between cost and availability.",
      "nines sweep etcd-three-zones --vary members=3,5; nines sweep etcd-three-zones --vary regions=1,3; nines sweep etcd-three-zones --rtt 80ms "

@@ -53,12 +53,11 @@ const char* meaning(Exit exit) {
     case Exit::usage: return "The command line is invalid.";
     case Exit::scenario_invalid: return "A scenario, or a file that it uses, is invalid.";
     case Exit::expectation_failed:
-      return "A requirement under 'expect:' failed, which means that the whole 95 % confidence interval of its metric misses the required value. "
-             "With --enforce, a design that cannot work or is not supported also fails.";
+      return "The verdict has failed. The design misses a requirement, is not supported or cannot work, or a log differs from the forecast.";
     case Exit::comparison_regression: return "The second scenario is worse than the first (nines compare with --policy or --gate).";
     case Exit::interrupted: return "The command was interrupted, and printed the results so far.";
     case Exit::expectation_undecided:
-      return "The outcome is undecided, for example because a limit under 'expect:' lies within the 95 % confidence interval of its metric.";
+      return "The verdict is undecided. For example, a limit lies within the 95 % confidence interval of its metric, or a setting was not read.";
     case Exit::input_or_output: return "The input cannot be read, or the output cannot be written.";
   }
   return nullptr;

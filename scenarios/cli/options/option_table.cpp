@@ -35,6 +35,7 @@ constexpr unsigned of_serve = bit(Command::serve);
 constexpr unsigned of_space = of_sweep | of_submit;
 constexpr unsigned of_sweeps = of_sweep | bit(Command::merge);
 constexpr unsigned of_showing = of_advise | of_answering | of_incident | of_compare | of_cost | of_sweeps;
+constexpr unsigned of_judging = of_answering | of_advise | of_incident | of_sweeps | of_submit | bit(Command::validate);
 constexpr unsigned of_one_scenario = of_answering | of_incident | of_compare | of_cost | bit(Command::validate);
 constexpr unsigned of_changing = of_one_scenario | of_space | bit(Command::report);
 
@@ -256,8 +257,7 @@ std::vector<Option> options_into(Arguments& a) {
        "Also write values for Camunda's Helm chart (Camunda 8.8 to 8.10) to FILE. A scenario that references FILE is saved in the same directory",
        of_needs | of_run | of_import, text(a.helm), Option::in_output},
       {"helm", "FILE",
-       "Write values for Camunda's Helm chart (Camunda 8.8 to 8.10) to FILE. The values describe the cheapest design that meets all requirements "
-       "under 'expect:'",
+       "Write values for Camunda's Helm chart (Camunda 8.8 to 8.10) to FILE. The values describe the design that the headline of the answer names",
        of_sweep, text(a.helm), Option::in_output},
       {"title", "TEXT",
        "The title of the three-page report for decision makers (the decision paper). To create that report, use '-o FILE.html' or '-o FILE.md'",
@@ -379,8 +379,7 @@ std::vector<Option> options_into(Arguments& a) {
       {"storage-class", "NAME",
        "A storage class that provides a shared file system, so that the pods can run on several nodes. Without it, all pods run on one node",
        of_submit, text(a.submit.storage_class)},
-      {"write", "FILE", "Pick the cheapest design that meets all requirements under 'expect:', and write it to FILE as a scenario", of_sweep,
-       text(a.write), Option::in_output},
+      {"write", "FILE", "Write the design that the headline of the answer names to FILE, as a scenario", of_sweep, text(a.write), Option::in_output},
       {"metrics", "METRIC,...", "Show these columns in the table. Each entry is a metric, such as 'failover.p99', or a whole section, such as 'load'", of_sweeps,
        list(
            a.sweep.metrics, [](std::string_view name) { return !name.empty(); }, "names of metrics with commas between them"),
@@ -393,10 +392,11 @@ std::vector<Option> options_into(Arguments& a) {
        "Choose whether all designs must pass or just one. With 'all', every design must meet the requirements under 'expect:'. With 'any', one "
        "design is enough. The default is 'all' if the scenario has a 'sweep:' section, and 'any' otherwise",
        of_sweeps | of_submit, choice(a.sweep.pass, "all any")},
-      {"enforce", "",
-       "Fail with exit code 4 if a design is not viable, for example if it is undersized or the product does not support it. By default, only the "
-       "requirements under 'expect:' affect the exit code. With this option, such a design also appears as a failure in the JUnit report",
-       of_run | of_sweeps | of_submit, flag(a.enforce)},
+      {"enforce", "", "Let the verdict decide the exit code. This is the default", of_judging | of_compare, default_flag(), Option::in_output},
+      {"no-enforce", "",
+       "Do not let the verdict decide the exit code. A design that cannot work, misses --slo or has unread settings then does not fail the command. "
+       "A missed requirement still fails run, sweep and advise",
+       of_judging, flag(a.no_enforce), Option::in_output},
       {"resume", "", "Resume an earlier sweep from its journal (the record of its progress)", of_sweep, flag(a.sweep.resume)},
       {"keep-journal", "", "Keep the journal (the record of the sweep's progress) after the result is written", of_sweep, flag(a.sweep.keep_journal)},
       {"years", "N", "How many years to simulate in each run", of_simulating | of_space, setting(a.settings, "simulation.years"), Option::in_method},
@@ -514,9 +514,10 @@ std::vector<Option> options_into(Arguments& a) {
        "downtime or overload. Cost changes are reported, but never cause a failure",
        of_compare, gate_policy(a.gates, a.gate), Option::recorded},
       {"in-place", "",
-       "Also check that you can safely migrate a running cluster from the first scenario to the second. This check always runs if you combine "
-       "--policy with --base",
+       "Check that you can safely migrate a running cluster from the first scenario to the second. This is the default with --policy, unless you "
+       "compare two scenarios with different names",
        of_compare, flag(a.gates.is_in_place), Option::recorded},
+      {"no-in-place", "", "Do not check the migration, because the two files describe unrelated clusters", of_compare, flag(a.no_in_place), Option::recorded},
       {"confirm", "STEP,...",
        "Allow a risky migration step, such as 'fewer-brokers', once you have prepared for it. If nines cannot assess a change, it reports the change "
        "with an ID. To accept the change after you have reviewed it, pass '--confirm change:ID'. You can repeat this option",
@@ -530,9 +531,9 @@ std::vector<Option> options_into(Arguments& a) {
       {"tolerance", "METRIC=AMOUNT",
        "Allow a metric to become worse by this amount, such as 'cost.month=5%' or 'failover.p99=500ms'. You can repeat this option", of_compare,
        tolerances(a.gates.tolerances), Option::recorded},
-      {"enforce", "",
-       "Exit with code 7 if nines cannot assess a change that could affect data, quorum or capacity. Use --confirm to accept such a change",
-       of_compare, flag(a.enforce), Option::recorded},
+      {"no-enforce", "",
+       "Fail only if a check of the gate fails. A change that nines cannot assess then passes, and so does a comparison in which no design fits",
+       of_compare, flag(a.no_enforce), Option::recorded | Option::in_output},
       {"all-changes", "", "Flag every change that nines cannot assess. By default, it flags only changes that could affect data, quorum or capacity",
        of_compare, flag(a.gates.counts_all_changes), Option::recorded},
       {"strict", "", "Exit with code 7 if the comparison is statistically inconclusive, or if a metric cannot be compared", of_compare,

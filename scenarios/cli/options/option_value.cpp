@@ -39,6 +39,10 @@ OptionValue flag(bool& out) {
   return {.read = [&out](const std::string&) { return out = true; }, .stored = [&out] { return Texts(out ? 1 : 0); }, .may_repeat = true};
 }
 
+OptionValue default_flag() {
+  return {.read = [](const std::string&) { return true; }, .may_repeat = true};
+}
+
 OptionValue single_word(bool& out, const std::string& word) {
   return {.read = [&out, word](const std::string& text) { return out = text == word; }, .stored = [&out, word] { return Texts(out ? 1 : 0, word); }, .words = word};
 }

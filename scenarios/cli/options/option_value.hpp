@@ -32,6 +32,7 @@ struct OptionValue {
 };
 
 OptionValue flag(bool& out);                                  // The option has no value.
+OptionValue default_flag();                                   // It has no value, and names what nines does anyway.
 OptionValue single_word(bool& out, const std::string& word);  // The option has one possible value.
 OptionValue text(std::string& out, const std::string& words = "");
 OptionValue text(std::string& out, bool (*is_valid)(std::string_view), const std::string& expected);

@@ -48,7 +48,7 @@ tl::expected<Shard, Exit> shard_of(const Arguments& arguments) {
   const std::optional<FoundShard>& of_scheduler = *found;
   const Shard shard = of_scheduler ? of_scheduler->shard : arguments.sweep.shard.value_or(Shard{});
   if (of_scheduler && !arguments.quiet) log_plain(shard_said(shard) + ", by " + of_scheduler->by + '\n');
-  if (shard.of == 1 || !arguments.answer_paths.empty()) return shard;
+  if (shard.of == 1 || !journal_of(arguments).empty()) return shard;
   log_error("a shard needs -o, because its journal is stored next to that file; name the file that 'nines merge' will write");
   return tl::unexpected(Exit::usage);
 }
@@ -61,14 +61,18 @@ tl::expected<Journal, Exit> open_journal(const Arguments& arguments, const Shard
   auto journal = Journal::open(folder, name_of(shard), identity, is_of_other_shard, is_same_sweep);
   if (!journal) {
     log_errors(journal.error());
-    if (!resume && Journal::identity_of(folder)) log_error("to discard the journal, remove " + folder);
+    const bool may_be_discarded = !resume && Journal::identity_of(folder);
+    if (const std::string advice = journal_advice(folder, may_be_discarded ? "to discard the journal, remove " + folder : ""); !advice.empty())
+      log_error(advice);
     return tl::unexpected(Exit::input_or_output);
   }
   for (const std::string& damage : journal->damage()) log_warning(damage);
   adopt(*journal);
   if (journal->own_units() == 0 || resume) return std::move(*journal);
-  log_error(folder + " contains " + analysis::counted(journal->own_units(), "finished units") +
-            " of an earlier run: continue with --resume, or remove it to start again");
+  const std::string earlier =
+      folder + " contains " + analysis::counted(journal->own_units(), "finished units") + " of an earlier run: continue with --resume";
+  *journal = Journal::in_memory();  // Its own lock must not count as another run.
+  log_error(earlier + (Journal::is_in_use(folder) ? "" : ", or remove it to start again"));
   return tl::unexpected(Exit::input_or_output);
 }
 

@@ -7,22 +7,25 @@
 #include <utility>
 #include <vector>
 
+#include <fmt/format.h>
+
 #include "analysis/export/pending_file.hpp"
 #include "analysis/report/format.hpp"
 #include "analysis/report/gate.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/cli/commands.hpp"
-#include "scenarios/cli/editable_file.hpp"
 #include "scenarios/cli/enforce.hpp"
 #include "scenarios/cli/helm_files.hpp"
 #include "scenarios/cli/log.hpp"
 #include "scenarios/cli/options/words.hpp"
 #include "scenarios/cli/output.hpp"
+#include "scenarios/cli/output_file.hpp"
 #include "scenarios/cli/summary.hpp"
 #include "scenarios/cli/sweep/sweep_files.hpp"
 #include "scenarios/cli/sweep/sweep_gates.hpp"
 #include "scenarios/cli/view.hpp"
+#include "scenarios/compare/gate_answer.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
@@ -31,12 +34,6 @@
 
 namespace nines::scenarios {
 namespace {
-
-// --write goes by the bill, so it may write another design than the one with the lowest yearly total.
-bool writes_best(const Overview& overview) {
-  const std::optional<Overview::Pick>&best = overview.pick(), &cheapest = overview.by_bill().pick();
-  return best && cheapest && best->point == cheapest->point;
-}
 
 using analysis::Verdict;
 
@@ -58,10 +55,9 @@ analysis::Book book_of(const Arguments& arguments, const SweepSetup& setup, cons
   analysis::Book all = result.overview().book(setup.provenance.scenario);
   all.answer.table = design_table(setup.points->space(), result.overview(), result.rows(), table_choice(arguments));
   all.answer.board = std::make_shared<const analysis::board::Board>(board::sweep_board(setup.points->space(), result.overview(), result.rows()));
-  if (arguments.enforce) {
-    const Verdict outcome = SweepGates(arguments, setup, result).outcome();
-    all.verdict = outcome == Verdict::passed ? "passed" : outcome == Verdict::failed ? "failed" : "undecided";
-  }
+  Arguments enforcing = arguments;  // --no-enforce changes the exit code, not the verdict.
+  enforcing.no_enforce = false;
+  all.verdict = verdict_key(SweepGates(enforcing, setup, result).outcome());
   if (!note.empty()) all.answer.alarms.push_back(note);
   all.headline.push_back("Seed " + std::to_string(from.seed) + "; fingerprint " + from.fingerprint + "; stopped: " + from.stop_reason + ".");
   if (!note.empty()) all.headline.push_back(note);
@@ -88,6 +84,13 @@ analysis::ShortAnswer brief_of_sweep(analysis::ShortAnswer answer, const Argumen
   return answer;
 }
 
+void add_writing_hints(const Arguments& arguments, const Overview& overview, const analysis::board::Board& board, std::vector<std::string>& next) {
+  const bool writes_design = !arguments.write.empty() || !arguments.helm.empty();
+  const bool offers_design = !writes_design && headline_point(overview, board) && overview.verdict_of_fit() == Verdict::passed;
+  if (offers_design) next.emplace_back("Add --write best.yaml to save the design in the headline as a scenario.");
+  if (board.safer_row && (writes_design || offers_design)) next.push_back(safer_design_hint(board));
+}
+
 Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result, const analysis::Provenance& from, const std::string& note) {
   const auto book = [&] { return book_of(arguments, setup, result, from, note); };
   const SweepGates gates(arguments, setup, result);
@@ -99,7 +102,7 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
     case Format::markdown: return print(analysis::shortened(markdown(book()), analysis::most_of_a_comment));
     case Format::junit: return print(analysis::junit(gates.test_cases(), from));
     case Format::github: {
-      const Exit printed = print(analysis::github(gates.annotations(), from, headline_of(result.overview(), setup)));
+      const Exit printed = print_annotations(analysis::github(gates.annotations(), from, headline_of(result.overview(), setup)));
       return write_summary(markdown(book())) ? printed : Exit::input_or_output;
     }
     case Format::table:
@@ -110,8 +113,7 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   }
   analysis::Book shown = book();
   const Overview& overview = result.overview();
-  if (arguments.write.empty() && writes_best(overview) && overview.verdict_of_fit() == Verdict::passed && arguments.command == Command::sweep)
-    shown.answer.next.emplace_back("Add --write best.yaml to save the best design as a scenario.");
+  if (arguments.command == Command::sweep) add_writing_hints(arguments, overview, *shown.answer.board, shown.answer.next);
   if (!arguments.sweep.pass && !setup.loaded.is_ad_hoc && gates.outcome() != Verdict::passed && overview.verdict_of_fit() == Verdict::passed)
     shown.answer.next.emplace_back("Add --pass any to exit with code 0 if any design passes.");
   shown.brief = brief_of_sweep(shown.answer, arguments, overview);
@@ -120,9 +122,9 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
   return print(shown, rest);
 }
 
-// Whether the best design is written without the conditions of its point.
-bool leaves_conditions(const Space& space, const Overview& overview) {
-  return overview.has_conditions() && !design_settings(space, overview.pick()->point).empty();
+// Whether a design is written without the conditions of its point.
+bool leaves_conditions(const Space& space, const Overview& overview, std::uint64_t point) {
+  return overview.has_conditions() && !design_settings(space, point).empty();
 }
 
 Exit write_values_of_pick(const Arguments& arguments, const LoadedSweep& loaded, const std::vector<Setting>& settings) {
@@ -132,27 +134,34 @@ Exit write_values_of_pick(const Arguments& arguments, const LoadedSweep& loaded,
   return Exit::scenario_invalid;
 }
 
-// Writes the cheapest design that fits to the file of --write as a scenario, and to that of --helm as values.
-Exit write_pick(const Arguments& arguments, const SweepSetup& setup, const Overview& ranked) {
-  const Overview& overview = ranked.by_bill();
-  if (overview.pick() && !writes_best(ranked))
-    log_warning("the written design is the cheapest that meets every expectation, not the one with the lowest yearly total");
-  if (!overview.pick()) {
+std::string reason_for_design(const Overview& overview, const analysis::board::Board& board) {
+  if (overview.verdict_of_fit() != Verdict::passed) return "no design meets every expectation; this one comes closest";
+  if (!overview.pick()) return board.headline.empty() ? "it is the only design" : "it is the design in the headline";
+  return overview.reason().words + (overview.depends_on_unread() ? ", if the unread settings change nothing" : "");
+}
+
+// Writes the design in the headline to the file of --write as a scenario, and to that of --helm as values.
+Exit write_headline_design(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result) {
+  const Overview& overview = result.overview();
+  const Space& space = setup.points->space();
+  const analysis::board::Board board = board::sweep_board(space, overview, result.rows());
+  const std::optional<std::uint64_t> point = headline_point(overview, board);
+  if (!point) {
     const bool is_judged = !overview.lines().empty();
     const std::string option = arguments.write.empty() ? "--helm" : "--write";
-    log_error(option + (is_judged ? ": no design has figures, so none is written" : " needs expectations to find the cheapest design that meets them: add lines to 'expect:', or --set 'expect=uptime.all >= 99.99%'"));
+    log_error(option +
+              (is_judged ? ": no design has figures, so none is written"
+                         : ": the answer names no design. Choose one with --only, or add expectations, such as --set 'expect=uptime.all >= 99.99%'"));
     return is_judged ? Exit::expectation_undecided : Exit::usage;
   }
-  const Space& space = setup.points->space();
-  const std::uint64_t point = overview.pick()->point;
-  const std::vector<Setting> settings = pick_settings(setup.loaded.source, space, overview);
+  const std::vector<Setting> settings = written_settings(setup.loaded.source, space, overview, *point);
   const bool fits = overview.verdict_of_fit() == Verdict::passed;
   if (!arguments.helm.empty() && !fits) log_warning("no design meets every expectation; the Helm values are those of the closest one");
   if (arguments.write.empty()) return write_values_of_pick(arguments, setup.loaded, settings);
-  const std::string values = leaves_conditions(space, overview) ? AxisWords(space).design(point) + ", under all conditions of the sweep" : space.label(point);
-  const std::string comment = "# Chosen from " + setup.provenance.scenario + ": " +
-                              (fits ? overview.reason().words : "no design meets every expectation; this one comes closest") + ".\n# " +
-                              analysis::plain(values) + '\n';
+  const std::string values =
+      leaves_conditions(space, overview, *point) ? AxisWords(space).design(*point) + ", under all conditions of the sweep" : space.label(*point);
+  const std::string reason = reason_for_design(overview, board);
+  const std::string comment = "# Chosen from " + setup.provenance.scenario + ": " + reason + ".\n# " + analysis::plain(values) + '\n';
   const auto text =
       rewritten(setup.loaded.source.text, setup.loaded.source.file, settings, comment, setup.loaded.source.basis.get(), setup.loaded.catalogs.get());
   if (const auto written = text.and_then([&](const std::string& scenario) { return write_editable(arguments.write, scenario); }); !written) {
@@ -180,10 +189,19 @@ Exit print_rows(const SweepResult& result, ResultKind kind) {
   return exit;
 }
 
-std::vector<Setting> pick_settings(const SpaceSource& source, const Space& space, const Overview& overview) {
-  const std::uint64_t point = overview.pick()->point;
+std::optional<std::uint64_t> headline_point(const Overview& overview, const analysis::board::Board& board) {
+  if (overview.pick()) return overview.pick()->point;
+  if (overview.points() == 1 && overview.verdict_of_fit() == Verdict::passed) return board.rows.at(0).point;
+  return board.headline_row ? board.rows.at(*board.headline_row).point : std::nullopt;
+}
+
+std::string safer_design_hint(const analysis::board::Board& board) {
+  return fmt::format("To write the safer design instead, use --only {}.", board.rows.at(board.safer_row.value_or(0)).point.value_or(0));
+}
+
+std::vector<Setting> written_settings(const SpaceSource& source, const Space& space, const Overview& overview, std::uint64_t point) {
   std::vector<Setting> settings = source.settings;
-  for (Setting& setting : leaves_conditions(space, overview) ? design_settings(space, point) : space.settings(point))
+  for (Setting& setting : leaves_conditions(space, overview, point) ? design_settings(space, point) : space.settings(point))
     settings.push_back(std::move(setting));
   return settings;
 }
@@ -219,10 +237,9 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
   }
   if (printed != Exit::fine) return printed;
   if (!arguments.write.empty() || !arguments.helm.empty())
-    if (const Exit wrote = write_pick(arguments, setup, result.overview()); wrote != Exit::fine) return wrote;
-  const Exit exit = exit_for(gates.outcome());
-  const Exit suggested = suggest_enforce(arguments, exit, exit_for(gates.outcome(analysis::Enforced::verdict)));
-  return suggested == Exit::fine ? exit : suggested;
+    if (const Exit wrote = write_headline_design(arguments, setup, result); wrote != Exit::fine)
+      return gates.outcome() == Verdict::failed && (wrote == Exit::usage || wrote == Exit::expectation_undecided) ? Exit::expectation_failed : wrote;
+  return exit_for(gates.outcome());
 }
 
 }  // namespace nines::scenarios

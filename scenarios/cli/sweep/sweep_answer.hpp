@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "analysis/report/board/board.hpp"
 #include "scenarios/cli/exit.hpp"
 #include "scenarios/cli/options/arguments.hpp"
 #include "scenarios/cli/sweep/sweep_setup.hpp"
@@ -25,7 +26,11 @@ Exit conclude_sweep(const Arguments& arguments, const SweepSetup& setup, Journal
 // Prints all rows as CSV or JSON lines.
 Exit print_rows(const SweepResult& result, ResultKind kind);
 
-// The settings that turn the sweep's scenario into its best design. The overview must have a pick.
-std::vector<Setting> pick_settings(const SpaceSource& source, const Space& space, const Overview& overview);
+// The point that the answer names first, or the only one. Absent if it names none.
+std::optional<std::uint64_t> headline_point(const Overview& overview, const analysis::board::Board& board);
+std::string safer_design_hint(const analysis::board::Board& board);  // The board must name a safer design.
+
+// The settings with which the design of this point is written. They leave out the conditions that the sweep varies.
+std::vector<Setting> written_settings(const SpaceSource& source, const Space& space, const Overview& overview, std::uint64_t point);
 
 }  // namespace nines::scenarios

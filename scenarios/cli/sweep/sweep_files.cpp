@@ -17,7 +17,7 @@ std::optional<std::string> later_file_with_journal(const Arguments& arguments) {
   const std::vector<std::string>& paths = arguments.answer_paths;
   const auto found =
       std::find_if(paths.begin(), paths.end(), [](const std::string& path) { return Journal::identity_of(path + ".journal").has_value(); });
-  return found == paths.begin() || found == paths.end() ? std::nullopt : std::optional(*found);
+  return found == paths.end() || *found + ".journal" == journal_of(arguments) ? std::nullopt : std::optional(*found);
 }
 
 }  // namespace
@@ -27,7 +27,12 @@ ResultKind result_kind_of(const AnswerFile& file) {
 }
 
 std::string journal_of(const Arguments& arguments) {
-  return arguments.answer_paths.empty() ? std::string() : arguments.answer_paths.front() + ".journal";
+  const auto file = std::ranges::find_if_not(arguments.answer_paths, analysis::is_stream);
+  return file == arguments.answer_paths.end() ? std::string() : *file + ".journal";
+}
+
+std::string journal_advice(const std::string& folder, const std::string& if_idle) {
+  return Journal::is_in_use(folder) ? "another run is still using " + folder + ". Wait until it ends, or choose another file with -o" : if_idle;
 }
 
 std::vector<std::string> merge_words(const Arguments& arguments, const std::string& operand) {
@@ -35,7 +40,7 @@ std::vector<std::string> merge_words(const Arguments& arguments, const std::stri
   if (arguments.answer_paths.size() > 1)
     for (const std::string& path : arguments.answer_paths) words.insert(words.end(), {"-o", path});
   if (arguments.sweep.pass) words.insert(words.end(), {"--pass", Enum<Pass>::word(*arguments.sweep.pass)});
-  if (arguments.enforce) words.emplace_back("--enforce");
+  if (arguments.no_enforce) words.emplace_back("--no-enforce");
   return words;
 }
 
@@ -65,10 +70,11 @@ std::optional<Exit> refuse_answer_files(const Arguments& arguments) {
   }
   const bool has_journal = arguments.command == Command::sweep || arguments.command == Command::run;
   if (const auto path = has_journal ? later_file_with_journal(arguments) : std::nullopt) {
-    log_error(
+    log_error(journal_advice(
+        *path + ".journal",
         fmt::format("{0}.journal is the journal of an earlier run, and a journal belongs to the first file: name -o {0} first and add --resume, "
                     "or remove the journal to start again",
-                    *path));
+                    *path)));
     return Exit::input_or_output;
   }
   return std::nullopt;

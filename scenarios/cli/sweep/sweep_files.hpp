@@ -17,8 +17,10 @@ namespace nines::scenarios {
 
 ResultKind result_kind_of(const AnswerFile& file);  // For a file with a row for each point: AnswerFile::is_data.
 
-// The folder of the journal, next to the first file of -o. Empty without -o.
+// The folder of the journal, next to the first file of -o that is no pipe or device. Empty without one.
 std::string journal_of(const Arguments& arguments);
+// `if_idle` may advise removing the journal, so a journal that another run is writing gets other advice.
+std::string journal_advice(const std::string& folder, const std::string& if_idle);
 
 // The words of the `nines merge` that writes all files of -o. `operand` names the journal.
 std::vector<std::string> merge_words(const Arguments& arguments, const std::string& operand);

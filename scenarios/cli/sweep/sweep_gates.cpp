@@ -58,7 +58,9 @@ Gate gate_for_any(const SweepSetup& setup, const Overview& overview) {
   const std::optional<Overview::Pick>& pick = overview.pick();
   const bool has_passed = gate.verdict == Verdict::passed;
   if (!pick) {
-    gate.because = has_passed ? "at least one does" : gate.verdict == Verdict::failed ? "each design is ruled out" : "figures are missing";
+    gate.because = has_passed                        ? "at least one does"
+                   : gate.verdict == Verdict::failed ? "each design is ruled out"
+                                                     : "figures are missing, or a setting was not read";
     return gate;
   }
   gate.because = (has_passed ? "met by " : "the closest is ") + setup.points->space().label(pick->point);
@@ -72,12 +74,12 @@ Gate gate_for_obstacles(const SweepSetup& setup, const SweepResult& result) {
   const Overview& overview = result.overview();
   Gate gate{.text = "every design works and is supported", .verdict = overview.verdict_of_obstacles(), .place = {setup.loaded.source.file}};
   const std::string all = analysis::counted(overview.points(), "designs");
-  gate.because = gate.verdict == Verdict::passed ? "passes for " + all : "figures are missing";
+  gate.because = gate.verdict == Verdict::passed ? "passes for " + all : "figures are missing, or a setting was not read";
   if (gate.verdict != Verdict::failed) return gate;
   std::uint64_t failed = 0;
   result.rows()([&](const Row& row) {
     const analysis::DesignVerdict verdict = analysis::verdict_of({}, row.alarms);
-    if (verdict.is_met() || ++failed > most_details) return;
+    if (!verdict.is_ruled_out() || ++failed > most_details) return;
     gate.details.push_back(setup.points->space().label(row.point) + ": " + analysis::verdict_said(verdict));
   });
   gate.because = "fails for " + analysis::grouped(failed) + " of " + all;
@@ -90,32 +92,38 @@ Gate gate_for_obstacles(const SweepSetup& setup, const SweepResult& result) {
 SweepGates::SweepGates(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result)
     : setup_(&setup), result_(&result), pass_(arguments.sweep.pass.value_or(setup.loaded.is_ad_hoc ? Pass::any : Pass::all)), enforced_(enforced_by(arguments)) {}
 
-bool SweepGates::asks_for_fit(Enforced enforced) const {
-  return pass_ == Pass::any && (enforced == Enforced::verdict || !result_->overview().lines().empty());
-}
+bool SweepGates::asks_for_fit() const { return pass_ == Pass::any && (enforced_ == Enforced::verdict || !result_->overview().lines().empty()); }
 
-// Without --enforce, obstacles fail only a sweep with expectations in which they leave no design.
-bool SweepGates::counts_obstacles(Enforced enforced) const {
+// With --no-enforce, obstacles fail only a sweep with expectations in which they leave no design.
+bool SweepGates::counts_obstacles() const {
   if (pass_ == Pass::any) return false;
-  if (enforced == Enforced::verdict) return true;
+  if (enforced_ == Enforced::verdict) return true;
   const Overview& overview = result_->overview();
   return overview.verdict_of_any() == Verdict::failed && overview.verdict_of_obstacles() == Verdict::failed;
 }
 
-Verdict SweepGates::outcome(Enforced enforced) const {
+Verdict SweepGates::outcome_of_designs() const {
   const Overview& overview = result_->overview();
-  if (pass_ == Pass::any) return asks_for_fit(enforced) ? overview.verdict_of_fit() : overview.verdict_of_any();
-  const Verdict of_obstacles = counts_obstacles(enforced) ? overview.verdict_of_obstacles() : Verdict::passed;
+  if (pass_ == Pass::any) return asks_for_fit() ? overview.verdict_of_fit() : overview.verdict_of_any();
+  const Verdict of_obstacles = counts_obstacles() ? overview.verdict_of_obstacles() : Verdict::passed;
   return overview.verdict() == Verdict::failed || of_obstacles == Verdict::passed ? overview.verdict() : of_obstacles;
+}
+
+bool SweepGates::counts_unread() const { return enforced_ == Enforced::verdict && result_->overview().depends_on_unread(); }
+
+Verdict SweepGates::outcome() const {
+  const Verdict of_designs = outcome_of_designs();
+  return of_designs == Verdict::passed && counts_unread() ? Verdict::undecided : of_designs;
 }
 
 std::vector<Gate> SweepGates::annotations() const {
   const Overview& overview = result_->overview();
   std::vector<Gate> gates = left_out_gates(overview.scope(), setup_->loaded.source.file);
-  if (asks_for_fit(enforced_)) gates.push_back(gate_for_any(*setup_, overview));
+  if (asks_for_fit()) gates.push_back(gate_for_any(*setup_, overview));
   if (pass_ == Pass::all)
     for (Gate& gate : gates_for_all(*setup_, overview)) gates.push_back(std::move(gate));
-  if (counts_obstacles(enforced_)) gates.push_back(gate_for_obstacles(*setup_, *result_));
+  if (counts_obstacles()) gates.push_back(gate_for_obstacles(*setup_, *result_));
+  if (counts_unread()) gates.push_back(unread_gate(overview.scope(), setup_->loaded.source.file));
   return with_workspace_paths(std::move(gates));
 }
 

@@ -14,14 +14,15 @@ class SweepGates {
   // `setup` and `result` must outlive the object.
   SweepGates(const Arguments& arguments, const SweepSetup& setup, const SweepResult& result);
 
-  analysis::Verdict outcome() const { return outcome(enforced_); }
-  analysis::Verdict outcome(analysis::Enforced enforced) const;
+  analysis::Verdict outcome() const;
   std::vector<analysis::Gate> annotations() const;
   std::vector<analysis::Gate> test_cases() const;  // If one design is enough, each design is a test too.
 
  private:
-  bool asks_for_fit(analysis::Enforced enforced) const;
-  bool counts_obstacles(analysis::Enforced enforced) const;
+  bool asks_for_fit() const;
+  bool counts_obstacles() const;
+  bool counts_unread() const;
+  analysis::Verdict outcome_of_designs() const;
 
   const SweepSetup* setup_;
   const SweepResult* result_;

@@ -23,6 +23,7 @@
 #include "scenarios/sweep/adoption.hpp"
 #include "scenarios/text/detail/stated_load.hpp"
 #include "scenarios/schema/shorthand/tree.hpp"
+#include "scenarios/text/comments.hpp"
 #include "scenarios/text/files.hpp"
 
 namespace nines::scenarios {
@@ -89,8 +90,9 @@ std::string identity_of(const SweepSetup& setup, const Arguments& arguments) {
                 {"settings", json_of(arguments.settings)},
                 {"files", Json::array()}};
   if (!arguments.sweep.varied.empty()) identity["vary"] = arguments.sweep.varied;
-  for (const SourceFile& file : setup.loaded.own_texts) identity["files"].push_back({{"name", file.name}, {"text", file.text}});
-  for (const SourceFile& file : setup.loaded.catalog_files) identity["catalog_files"].push_back({{"name", file.name}, {"text", file.text}});
+  for (const SourceFile& file : setup.loaded.own_texts) identity["files"].push_back({{"name", file.name}, {"text", without_comments(file.text)}});
+  for (const SourceFile& file : setup.loaded.catalog_files)
+    identity["catalog_files"].push_back({{"name", file.name}, {"text", without_comments(file.text)}});
   if (source.basis) identity["imported"] = stored_text(*source.basis);
   if (source.trace) identity["trace"] = {{"name", source.trace->file}, {"text", source.trace->csv}};
   return identity.dump(-1, ' ', false, Json::error_handler_t::replace);
@@ -103,10 +105,19 @@ bool is_of_this_build(const std::string& identity) {
          json.value("catalogs", "") == hash_of_catalogs();
 }
 
+// Journals up to version 0.5.0 have the comments of their files.
+void remove_comments(Json& identity) {
+  for (const char* list : {"files", "catalog_files"})
+    if (identity.contains(list))
+      for (Json& file : identity[list])
+        if (file.is_object()) file["text"] = without_comments(file.value("text", ""));
+}
+
 // The basis is stored anew, because that of version 0.1.0 may hold secrets.
 std::string of_this_build(const std::string& identity, const Basis* basis) {
   Json json = Json::parse(identity);
   if (basis != nullptr) json["imported"] = stored_text(*basis);
+  remove_comments(json);
   json["nines"] = program_version();
   json["sources"] = program_sources();
   json["catalogs"] = hash_of_catalogs();
@@ -138,6 +149,7 @@ Json question_of(std::string_view identity) {
   Json json = Json::parse(identity, nullptr, false);
   if (!json.is_object()) return json;
   for (const char* build : {"nines", "sources", "catalogs", "command"}) json.erase(build);
+  remove_comments(json);
   if (const SharedBasis basis = basis_in_identity(json)) json["imported"] = values_of_import(*basis);
   return json;
 }
@@ -234,7 +246,8 @@ tl::expected<SweepSetup, Exit> as_begun(SweepSetup setup, const std::string& fol
   for (std::size_t i = 0; i < now["files"].size(); ++i) {
     Json& file = now["files"][i];
     const auto built_in = library_file(file.value("name", ""));
-    if (built_in && built_in->text == file.value("text", "") && begun["files"][i].value("name", "") == built_in->name) file = begun["files"][i];
+    if (built_in && without_comments(built_in->text) == file.value("text", "") && begun["files"][i].value("name", "") == built_in->name)
+      file = begun["files"][i];
   }
   if (import_same_files(*identity, setup.loaded.source.basis.get())) now["imported"] = begun["imported"];
   if (begun != now) return setup;
@@ -263,7 +276,7 @@ void adopt(Journal& journal, const SweepSetup& setup) {
       fmt::format("another version of nines worked on this sweep ({}): ", fmt::join(others, ", ")) +
       analysis::counted(adoption.kept, "finished units") + " kept" +
       (adoption.repeated > 0 ? ", " + analysis::grouped(adoption.repeated) + " repeated, because this version simulates other failures" : "") +
-      ". Computed figures, capacities and prices come from this version. For results from a single version, remove the journal and start again");
+      ". Computed figures, capacities and prices come from this version. For results from a single version, start again with another output file");
 }
 
 tl::expected<SweepSetup, Exit> recall_sweep(const std::string& identity, const std::string& folder, const Catalogs& catalogs) {

@@ -169,7 +169,6 @@ analysis::Book FleetAnswer::book() const {
     table.notes.push_back(analysis::plain(path) + ": " + sentence);
     for (const std::string& note : notes_of(own)) table.notes.push_back("- " + note);
   }
-  if (all.may_matter > 0 && !rules_.enforces) book.answer.next.emplace_back(enforce_hint);
   return book;
 }
 

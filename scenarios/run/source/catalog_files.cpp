@@ -14,6 +14,7 @@
 #include "scenarios/catalog/reader/client_document.hpp"
 #include "scenarios/catalog/reader/profile_bases.hpp"
 #include "scenarios/schema/basis.hpp"
+#include "scenarios/text/comments.hpp"
 #include "scenarios/text/files.hpp"
 #include "scenarios/text/node.hpp"
 #include "sim/base/check.hpp"
@@ -148,8 +149,8 @@ bool is_named_anew(const std::string& path, const std::vector<Setting>& typed) {
 }
 
 std::string scenario_hash(const std::string& text, const std::vector<SourceFile>& catalog_files, const Basis* basis) {
-  std::string all = basis == nullptr ? text : text + '\n' + basis->text;
-  for (const SourceFile& file : catalog_files) all += '\n' + file.name + '\n' + file.text;
+  std::string all = without_comments(text) + (basis == nullptr ? "" : '\n' + basis->text);
+  for (const SourceFile& file : catalog_files) all += '\n' + file.name + '\n' + without_comments(file.text);
   return analysis::hexadecimal(hash_of(all));
 }
 

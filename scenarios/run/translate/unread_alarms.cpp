@@ -7,6 +7,7 @@
 
 #include <boost/algorithm/string/split.hpp>
 
+#include "analysis/report/detail/verdict.hpp"
 #include "analysis/report/layout.hpp"
 
 namespace nines::scenarios {
@@ -61,6 +62,7 @@ std::optional<std::string> unread_setting_about(std::string_view subject, const 
 analysis::Alarm unless_unread(analysis::Alarm alarm, const Scenario& scenario) {
   const std::optional<std::string> setting = alarm.subjects.empty() ? std::nullopt : unread_setting_about(alarm.subjects.front(), scenario.unread);
   if (!setting) return alarm;
+  if (analysis::verdict_of({}, {alarm}).is_ruled_out()) alarm.subjects.emplace_back(analysis::unread_subject);
   alarm.kind = analysis::Alarm::Kind::conditional;
   alarm.set_words(alarm.parts() + as_detail(" This may not hold, because nines did not read " + analysis::plain(*setting) + '.'));
   return alarm;

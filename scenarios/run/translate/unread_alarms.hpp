@@ -1,4 +1,4 @@
-// An unread setting never decides a verdict. If it concerns what an alarm is about, the alarm is only conditional.
+// If an unread setting concerns what an alarm is about, the alarm is only conditional. It leaves the verdict undecided.
 #pragma once
 
 #include <optional>

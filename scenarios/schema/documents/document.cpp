@@ -123,7 +123,10 @@ struct Table<Document> {
         optional_field<Object<SweepDocument>, &Document::sweep>("sweep", "The values that 'nines sweep' varies."),
         optional_field<List<Sited<Text>, 0>, &Document::unread>(
             "unread",
-            "Settings in your deployment files that the import did not read, although they may affect the results. The verdict lists them."),
+            "Settings in your deployment files that the import did not read, although they may affect the results. They leave the "
+            "verdict undecided."),
+        optional_field<List<Sited<Text>, 0>, &Document::confirmed>(
+            "confirmed", "The names of unread settings that you have checked, as the verdict prints them. They no longer affect the verdict."),
     };
     return all;
   }

@@ -340,7 +340,7 @@ struct Document {
   std::vector<IncidentDocument> incidents;
   std::vector<Written<std::string>> expect;
   std::optional<SweepDocument> sweep;
-  std::vector<Written<std::string>> unread{};
+  std::vector<Written<std::string>> unread{}, confirmed{};
 };
 
 bool read_document(const Node& root, Document& out, Context& context);

@@ -22,6 +22,7 @@ bool describes_the_world(const std::string& path) {
                                 "cluster.state",
                                 "costs.convertTo",
                                 "costs.currency",
+                                "confirmed",
                                 "costs.disks",
                                 "costs.servicePrices",
                                 "expect",

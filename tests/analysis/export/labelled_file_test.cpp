@@ -79,7 +79,7 @@ TEST(LabelledFile, AFullDiskIsAnErrorAndLeavesNothing) {
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error()[0].what, "cannot write '" + (folder / "larger.h5") + "': File too large");
   EXPECT_FALSE(std::filesystem::exists(folder / "larger.h5"));
-  EXPECT_FALSE(std::filesystem::exists(folder / "larger.h5.tmp"));
+  EXPECT_FALSE(std::filesystem::exists(folder / "larger.h5.nines-tmp"));
 }
 
 // Everything a file can hold: texts, numbers, a group, columns of several chunks, a grid.

@@ -45,10 +45,10 @@ TEST(PendingFile, AppearsWhenItIsComplete) {
   ASSERT_TRUE(file);
   ASSERT_TRUE(file->write(as_bytes("whole")));
   EXPECT_FALSE(fs::exists(folder / "out.h5"));
-  EXPECT_TRUE(fs::exists(folder / "out.h5.tmp"));
+  EXPECT_TRUE(fs::exists(folder / "out.h5.nines-tmp"));
   ASSERT_TRUE(file->commit());
   EXPECT_EQ(content(folder / "out.h5"), "whole");
-  EXPECT_FALSE(fs::exists(folder / "out.h5.tmp"));
+  EXPECT_FALSE(fs::exists(folder / "out.h5.nines-tmp"));
 }
 
 TEST(PendingFile, KeepsTheOldFileUntilTheNewOneIsThere) {
@@ -59,14 +59,27 @@ TEST(PendingFile, KeepsTheOldFileUntilTheNewOneIsThere) {
     ASSERT_TRUE(file && file->write(as_bytes("half")));
   }
   EXPECT_EQ(content(folder / "out.h5"), "old");
-  EXPECT_FALSE(fs::exists(folder / "out.h5.tmp"));
+  EXPECT_FALSE(fs::exists(folder / "out.h5.nines-tmp"));
 }
 
-TEST(PendingFile, WritesATextAtOnce) {
+TEST(PendingFile, KeepsThePermissionsOfTheFileThatItReplaces) {
   const Folder folder;
-  ASSERT_TRUE(write_file(folder / "answer.json", "{}\n"));
-  EXPECT_EQ(content(folder / "answer.json"), "{}\n");
-  EXPECT_FALSE(write_file(folder.path(), "{}\n"));
+  std::ofstream(folder / "out.h5") << "old";
+  const fs::perms only_owner = fs::perms::owner_read | fs::perms::owner_write;
+  fs::permissions(folder / "out.h5", only_owner);
+  Result<PendingFile> file = PendingFile::open(folder / "out.h5");
+  EXPECT_EQ(fs::status(folder / "out.h5.nines-tmp").permissions(), only_owner);
+  ASSERT_TRUE(file && file->commit());
+  EXPECT_EQ(fs::status(folder / "out.h5").permissions(), only_owner);
+}
+
+TEST(PendingFile, WritesToADeviceWithoutReplacingIt) {
+  for (const auto& [device, has_room] : {std::pair("/dev/null", true), {"/dev/full", false}}) {
+    Result<PendingFile> file = PendingFile::open(device);
+    ASSERT_TRUE(file && file->write(as_bytes("text")));
+    EXPECT_EQ(file->commit().has_value(), has_room);
+    EXPECT_TRUE(fs::is_character_file(device));
+  }
 }
 
 TEST(PendingFile, SaysWhyAPlaceCannotBeWritten) {
@@ -77,7 +90,7 @@ TEST(PendingFile, SaysWhyAPlaceCannotBeWritten) {
   EXPECT_EQ(why_probed(folder / "new/"), "cannot write '" + (folder / "new/") + "': it is a directory");
   EXPECT_EQ(why_probed(folder / "no/out.h5"), "cannot write '" + (folder / "no/out.h5") + "': No such file or directory");
   EXPECT_EQ(why_probed(folder / "file/out.h5"), "cannot write '" + (folder / "file/out.h5") + "': Not a directory");
-  EXPECT_EQ(why_probed("/dev/null"), "cannot write '/dev/null': it is not a regular file");
+  EXPECT_EQ(why_probed("/dev/null"), "");
 }
 
 TEST(PendingFile, IsProbedWithoutATrace) {
@@ -125,7 +138,7 @@ TEST(PendingFile, TwoRunsDoNotShareAFile) {
 
 TEST(PendingFile, TakesOverWhatAKilledRunLeft) {
   const Folder folder;
-  std::ofstream(folder / "out.h5.tmp") << "a long rest of something else";
+  std::ofstream(folder / "out.h5.nines-tmp") << "a long rest of something else";
   Result<PendingFile> file = PendingFile::open(folder / "out.h5");
   ASSERT_TRUE(file && file->write(as_bytes("new")) && file->commit());
   EXPECT_EQ(content(folder / "out.h5"), "new");
@@ -161,7 +174,7 @@ TEST(PendingFile, AFullDiskIsAnErrorAndLeavesNothing) {
   setrlimit(RLIMIT_FSIZE, &before);
   std::signal(SIGXFSZ, old_handler);
   EXPECT_EQ(content(folder / "out.h5"), "old");
-  EXPECT_FALSE(fs::exists(folder / "out.h5.tmp"));
+  EXPECT_FALSE(fs::exists(folder / "out.h5.nines-tmp"));
 }
 
 }  // namespace pending_file_test

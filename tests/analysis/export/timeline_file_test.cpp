@@ -98,7 +98,7 @@ TEST(TimelineFile, AnAbandonedOneLeavesNothing) {
   const Folder folder;
   { const auto file = TimelineFile::create(folder / "x.h5"); }
   EXPECT_FALSE(std::filesystem::exists(folder / "x.h5"));
-  EXPECT_FALSE(std::filesystem::exists(folder / "x.h5.tmp"));
+  EXPECT_FALSE(std::filesystem::exists(folder / "x.h5.nines-tmp"));
 }
 
 }  // namespace timeline_file_test

@@ -407,7 +407,8 @@ class Files(Case):
             self.assertNotIn(str(TEMPORARY), page)
 
     def test_opens_the_results_of_all_releases(self):
-        kinds = {"sweep": nines.Sweep, "varied": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison,
+        kinds = {"board": nines.Sweep, "boards": nines.Comparison,
+                 "sweep": nines.Sweep, "varied": nines.Sweep, "designs": nines.Advice, "incident": nines.Incident, "compared": nines.Comparison,
                  "business": nines.Sweep}
         opened = 0
         for archive in SOURCE.glob("tests/released/*/results.tar.xz"):

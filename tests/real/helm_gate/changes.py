@@ -69,7 +69,7 @@ def gate(folder, before, after):
     """Whether the policy passes the change, and which stores it names a step for."""
     for name, resources in ("before.json", before), ("after.json", after):
         (folder / name).write_text(json.dumps(resources, indent=1))
-    done = subprocess.run([os.environ["NINES"], "compare", "before.json", "after.json", "--policy", "safety", "--in-place", "--format", "json"],
+    done = subprocess.run([os.environ["NINES"], "compare", "before.json", "after.json", "--policy", "safety", "--no-enforce", "--format", "json"],
                           cwd=folder, capture_output=True, text=True, timeout=300)
     assert done.returncode in (0, 3, 5, 7), done.stderr
     return done.returncode == 0, set(re.findall(r"--confirm (new-\w+|immutable-field)", done.stdout))

@@ -31,8 +31,8 @@ expect 3 "100,000 brackets" sh -c 'head -c 100000 /dev/zero | tr "\0" "[" | "$NI
 [ "$(wc -c <err)" -lt 20000 ] || fail "an error of $(wc -c <err) bytes"
 
 # The largest cluster that is allowed can be read and simulated.
-expect 0 "2,000 brokers and 20,000 partitions" "$NINES" validate small.yaml --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
-expect 0 "what they carry, in a moment" "$NINES" run --full small.yaml -q --replications 1 --max-time 3s --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
+expect 0 "2,000 brokers and 20,000 partitions" "$NINES" validate small.yaml --no-enforce --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
+expect 0 "what they carry, in a moment" "$NINES" run --full small.yaml -q --no-enforce --replications 1 --max-time 3s --set cluster.brokers=2000 --set cluster.partitions=20000 --set topology.nodePools.pool.nodes=2000
 says out "out of 2000"
 
 mkdir nothing

@@ -61,8 +61,8 @@ says out "members in 3 zones of us-east-1"
 expect 0 "etcd on two threads" "$NINES" advise --region us-east-1 --profile etcd-3.5 --load 100/s --jobs 2 --write etcd.yaml
 cmp -s out one-thread || fail "the answer depends on the number of threads"
 expect 0 "its scenario" "$NINES" run etcd.yaml --method exact
-expect 0 "a free name" "$NINES" advise --region us-east-1 --profile etcd-3.5
-says out "Wrote advice-2.yaml"
+expect 0 "the default name" "$NINES" advise --region us-east-1 --profile etcd-3.5
+says out "Wrote advice.yaml"
 
 # Requirements in a file. Options replace them, and mistakes have a place.
 cat >needs.yaml <<'END'

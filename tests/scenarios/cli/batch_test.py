@@ -105,9 +105,9 @@ class Figures(InAFolder):
 
 class Files(InAFolder):
     def test_a_folder_gives_its_scenarios_and_counts_the_other_files(self):
-        others = {"README.md": "a: [", "values.yaml": VALUES, "two.yaml": "kind: Pod\napiVersion: v1\n---\nkind: Service\napiVersion: v1\n", "empty.yml": "",
+        others = {"README.md": "a: [", "two.yaml": "kind: Pod\napiVersion: v1\n---\nkind: Service\napiVersion: v1\n", "empty.yml": "",
                   "sweep.yaml": "apiVersion: nines/v1\nkind: Sweep\n", "needs.yaml": "apiVersion: nines/v1\nkind: Requirements\n", "other.json": "{"}
-        self.write("in", {**others, "b.YML": SMALL, "a/deep/er.yaml": SMALL, ".git/hidden.yaml": "a: [", "typo.yaml": SMALL.replace("Scenario", "Senario"),
+        self.write("in", {**others, "values.yaml": VALUES, "b.YML": SMALL, "a/deep/er.yaml": SMALL, ".git/hidden.yaml": "a: [", "typo.yaml": SMALL.replace("Scenario", "Senario"),
                           "headless.yaml": SMALL.split("\n", 2)[2], "io.yaml": SMALL.replace("nines/", "nines.io/"),
                           "escaped.json": json.dumps(yaml.safe_load(SMALL)).replace("/", "\\/")})
         os.symlink("..", "in/a/loop")
@@ -115,7 +115,7 @@ class Files(InAFolder):
         first = self.batch(*words, code=3)
         self.assertEqual([(row["scenario"], row["status"]) for row in first["scenarios"]],
                          [("in/a/deep/er.yaml", "not_judged"), ("in/b.YML", "not_judged"), ("in/escaped.json", "not_judged"),
-                          ("in/headless.yaml", "error"), ("in/io.yaml", "error"), ("in/typo.yaml", "error")])
+                          ("in/headless.yaml", "error"), ("in/io.yaml", "error"), ("in/typo.yaml", "error"), ("in/values.yaml", "not_judged")])
         self.assertEqual(first["skipped"], sorted("in/" + name for name in others))
         self.assertEqual(self.batch(*words, code=3), first, "its own output must not change the next run")
         self.assertIn("1 scenario, with no requirements to check", self.call("run", "in/a/deep", *EXACT).stdout)
@@ -157,7 +157,7 @@ class Formats(InAFolder):
         report = junitparser.JUnitXml.fromfile("all.xml")
         report.update_statistics()  # The reader counts the cases itself.
         self.assertEqual({suite.name: (suite.tests, suite.failures, suite.errors, suite.skipped) for suite in report},
-                         {"=met.yaml": (2, 0, 0, 0), "euros.yaml": (1, 0, 0, 1), "key.yaml": (1, 0, 1, 0), "missed.yaml": (2, 1, 0, 0)})
+                         {"=met.yaml": (3, 0, 0, 0), "euros.yaml": (1, 0, 0, 0), "key.yaml": (1, 0, 1, 0), "missed.yaml": (3, 1, 0, 0)})
         with open("all.csv", newline="") as file:
             rows = list(csv.DictReader(file))
         self.assertEqual({(row["scenario"], row["status"]) for row in rows},
@@ -175,7 +175,7 @@ class Formats(InAFolder):
 
     def test_each_metric_of_several_clusters_occurs_once(self):
         self.write("in", {"two.yaml": TWO_CLUSTERS})
-        rows = csv.DictReader(self.call("run", "in", *EXACT, "--format", "csv", "-o", "all.h5").stdout.splitlines())
+        rows = csv.DictReader(self.call("run", "in", *EXACT, "--format", "csv", "-o", "all.h5", "--no-enforce").stdout.splitlines())
         names = [row["metric"] for row in rows]
         self.assertIn("b.downtime.share.full-disk", names)
         self.assertEqual(len(names), len(set(names)))

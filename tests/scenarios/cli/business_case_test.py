@@ -96,10 +96,10 @@ class BusinessCase(unittest.TestCase):
         even = amount(r"with disks of \d+ GiB\..*less than # USD, the total is lowest with the option “Disks of", self.nines(call + "100000"))
         self.assertRegex(self.nines(f"{call}{0.9 * even:.0f}"), r"own m7i.xlarge machine\. .*more than .* with the option “Disks of")
 
-    def test_a_sweep_recommends_the_lowest_total_and_writes_the_lowest_bill(self):
+    def test_a_sweep_recommends_the_lowest_total_and_writes_that_design(self):
         said = self.nines("sweep three.yaml --vary members=1,3 --set 'expect=uptime.all >= 99%' --write best.yaml")
-        self.assertRegex(said, "Recommended: 3 members, .* the lowest yearly total.* less than .* lowest with members 1.* is the cheapest")
-        self.assertRegex((self.folder / "best.yaml").read_text(), "brokers: 1")
+        self.assertRegex(said, "Recommended: 3 members, .* the lowest yearly total.* less than .* lowest with members 1")
+        self.assertRegex((self.folder / "best.yaml").read_text(), "brokers: 3")
 
     def test_an_advice_agrees_with_compare_and_its_paper_answers_first(self):
         self.assertIn("Run 3 members in 3 zones", self.nines("advise one.yaml --machine m6i.large -o advice.md"))

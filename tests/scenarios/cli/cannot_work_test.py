@@ -10,6 +10,7 @@ import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 from samples import first  # noqa: E402
 
 MIB = 1 << 20
@@ -111,7 +112,7 @@ class CannotWork(unittest.TestCase):
         return name
 
     def nines(self, call, code=0):
-        done = subprocess.run([os.environ["NINES"], *call.split()], cwd=self.folder, capture_output=True, text=True)
+        done = subprocess.run([os.environ["NINES"], *report_only(call.split())], cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done
 

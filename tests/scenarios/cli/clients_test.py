@@ -9,6 +9,7 @@ import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 from samples import every, first  # noqa: E402
 
 YEAR_S = 365.25 * 86400
@@ -43,7 +44,7 @@ class Clients(unittest.TestCase):
         self.folder = pathlib.Path(folder.name)
 
     def text(self, call, *settings, code=0):
-        arguments = [os.environ["NINES"], *call.split(), *(word for setting in settings for word in ("--set", setting))]
+        arguments = [os.environ["NINES"], *report_only(call.split()), *(word for setting in settings for word in ("--set", setting))]
         done = subprocess.run(arguments, cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return " ".join((done.stderr if code == 3 else done.stdout).split())

@@ -53,7 +53,7 @@ if command -v bash >/dev/null 2>&1; then
   completes "compare camunda-three-zones" etcd etcd-five-nodes etcd-three-zones
   completes "run x" --rep --replications
   completes "run x" --m --machine --method --max-time
-  completes "validate x" --e --explain
+  completes "validate x" --ex --explain
   completes "fit log.csv" --e --elements --effect
   completes "list" pro profiles
   completes "list" "" scenarios sweeps profiles faults distances disks prices clients

@@ -4,8 +4,12 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 
 THREE_ZONES = """apiVersion: nines/v1
 kind: Scenario
@@ -23,7 +27,7 @@ class Consequences(unittest.TestCase):
         self.folder = pathlib.Path(folder.name)
 
     def text(self, call, *settings, code=0):
-        arguments = [os.environ["NINES"], *call.split(), *(word for setting in settings for word in ("--set", setting))]
+        arguments = [os.environ["NINES"], *report_only(call.split()), *(word for setting in settings for word in ("--set", setting))]
         done = subprocess.run(arguments, cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return " ".join(done.stdout.split())

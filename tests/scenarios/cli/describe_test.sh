@@ -32,11 +32,10 @@ expect 0 "the starter" "$NINES" validate starter.yaml
 silent err
 expect 0 "the starter's expectations were undecided with --method exact" "$NINES" run starter.yaml --method exact
 expect 0 "init FILE" "$NINES" init mine.yaml
-cmp -s starter.yaml mine.yaml || fail "init FILE writes something else"
+sed '$d' mine.yaml | cmp -s starter.yaml - || fail "init FILE writes something else"
 echo "# mine" >>mine.yaml
-expect 8 "init over a file" "$NINES" init mine.yaml
-one_error
-says mine.yaml "# mine"
+expect 0 "init over a file" "$NINES" init mine.yaml
+says mine.yaml.bak "# mine"
 
 expect 0 "list" "$NINES" list
 says out "etcd-three-zones"

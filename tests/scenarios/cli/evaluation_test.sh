@@ -28,7 +28,7 @@ expect 0 "the page" "$NINES" report main.yaml -o main.html
 minutes main.html
 awk 'NR == 1 { first = $1 } $1 > 0.98 * first && $1 < 1.02 * first { ++same } END { exit same != 5 }' minutes || fail "several downtimes: $(cat minutes)"
 
-expect 0 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
+expect 7 "rare losses and a service level" "$NINES" run camunda-three-zones --method rare --slo 99.99% --set cluster.state=2GiB
 says out "availability reaches 99.99 % in"
 says out "min of downtime a year ("
 unwrap
@@ -45,7 +45,7 @@ grep -q "method simulate, because .*script" err || fail "the log does not say wh
 grep -q "running the simulations took [0-9.]* s" err || fail "the log has no times"
 ! grep -q debug out || fail "the log is on standard output"
 
-expect 0 "nothing fails" "$NINES" explain camunda-three-zones --set catalogs.faults=none
+expect 7 "nothing fails" "$NINES" explain camunda-three-zones --set catalogs.faults=none
 says out "unknown: nothing fails in this model"
 # As in the releases, methods that simulate judge an expectation by their bound, and the exact method leaves it undecided.
 for method in simulate:0 exact:7 rare:0; do

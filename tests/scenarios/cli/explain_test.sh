@@ -58,7 +58,7 @@ says_data "no failure mode wipes a disk"
 
 # Resource costs that are fitted to measurements of the user. From camunda/zeebe-chaos, 2025-07-11: 1.58 cores at 210 instances/s.
 measured='cluster.load={processInstances: 210/s, calibrate: {cpu: [{rate: 150/s, cores: 1.25}, {rate: 180/s, cores: 1.33}, {rate: 240/s, cores: 1.78}]}}'
-expect 0 "explain what was measured" "$NINES" explain --full camunda-three-zones --set catalogs.faults=none --set "$measured"
+expect 7 "explain what was measured" "$NINES" explain --full camunda-three-zones --set catalogs.faults=none --set "$measured"
 says out "Costs: fitted on 3 measurements at --set cluster.load, residuals up to 4.7 %."
 says out "a broker uses 1.58 cores at 210 process instances per second"
 looped='cluster.load={appends: 100/s, calibrate: {closedLoop: {rtt: 0.3ms, flush: 1ms, rows: [{clients: 1, throughput: 583/s}, {clients: 1000, throughput: 44341/s}]}}}'

@@ -26,7 +26,7 @@ assert 50 < metrics["rto.region-outage.p95"]["value"] < 60 + 10, metrics["rto.re
 PY
 
 # With three replicas, one region has two of them. They commit without the third, so the loss of their region can lose data.
-expect 0 "three replicas" "$NINES" run camunda-two-regions-failover --replications 20 --format json --set cluster.replication=3
+expect 4 "three replicas" "$NINES" run camunda-two-regions-failover --replications 20 --format json --set cluster.replication=3
 python3 - out <<'PY' || fail "three replicas are said to lose nothing"
 import json, sys
 rpo = json.load(open(sys.argv[1]))["metrics"]["rpo.region-outage"]

@@ -17,6 +17,9 @@ import sys
 import tempfile
 from typing import NamedTuple
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
+
 NINES = os.environ["NINES"]
 DOWNTIME = "downtime.minutes_per_year"
 FIGURES = (DOWNTIME, "uptime.all", "quorum_loss.cluster.per_year", "throughput.healthy", "cost.month")
@@ -157,7 +160,7 @@ class Row:
 
     def call(self, *words, exits=(0,)):
         if words not in self.outputs:
-            self.outputs[words] = subprocess.run([NINES, *words], cwd=self.folder, capture_output=True, text=True)
+            self.outputs[words] = subprocess.run([NINES, *report_only(words)], cwd=self.folder, capture_output=True, text=True)
         done = self.outputs[words]
         assert done.returncode in exits, f"nines {shlex.join(words)} ended with {done.returncode}: {done.stderr}"
         self.check(not re.search(r"\bnan\b", done.stdout), f"nines {shlex.join(words)} prints nan")

@@ -38,7 +38,7 @@ class Fleet(Case):
         for call, method in calls.items():
             self.assertEqual(*(self.nines(f"{call} -q --format csv --method {name}") for name in ("auto", method)), call)
 
-    def test_run_and_validate_take_the_same_files_and_name_the_other_clusters(self):
+    def test_run_and_validate_take_the_same_files_and_evaluate_every_cluster(self):
         self.write("fleet/own.yaml", VALUES)
         self.write("fleet/named.yaml", VALUES)
         self.write("fleet/naming.yaml", {**HEAD, "from": "named.yaml"})
@@ -47,11 +47,10 @@ class Fleet(Case):
         (self.folder / "fleet/python").symlink_to("gone")
         run = "run --replications 2"
         batch = self.answer(run + " fleet")
-        self.assertEqual((batch["skipped_clusters"], len(batch["skipped"])), (["fleet/own.yaml"], 5))
+        self.assertEqual((batch["skipped_clusters"], len(batch["skipped"])), ([], 4))
+        self.assertIn("fleet/own.yaml", [row["scenario"] for row in batch["scenarios"]])
         self.assertEqual([row["scenario"] for row in self.answer("validate fleet")], [row["scenario"] for row in batch["scenarios"]])
         for command in (run, "validate"):
-            self.assertIn("add this to the command: fleet/own.yaml", self.nines(command + " fleet"))
-            self.assertNotIn("add this to the command", self.nines(command + " fleet fleet/own.yaml"))
             self.assertIn("contains no scenario", self.nines(command + " fleet/templates", (8,)))
         (self.folder / "fleet/lost.yaml").symlink_to("gone")
         self.nines(run + " fleet", (8,))

@@ -36,7 +36,7 @@ for number, block in enumerate(blocks):
         out.write(yaml.serialize(completed(first, yaml.compose(block.split("```")[0]))))
 END
 [ "$(ls example*.yaml | wc -l)" -ge 20 ] || fail "only $(ls example*.yaml | wc -l) examples are found"
-for example in example*.yaml; do expect 0 "$example" "$NINES" validate "$example"; done
+for example in example*.yaml; do expect 0 "$example" "$NINES" validate --no-enforce "$example"; done
 expect 0 "the first example" "$NINES" validate example00.yaml
 silent err
 finish

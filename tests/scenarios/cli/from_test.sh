@@ -18,7 +18,7 @@ cat $values | "$NINES" cost - >out 2>err || fail "Helm values on standard input"
 expect 0 "an import with a load" "$NINES" import helm -f $values --load 250/s
 says out "processInstances: 250/s"
 
-expect 0 "a run" "$NINES" run $scenario --replications 2 --years 0.1 --jobs 1 --set 'expect=cost.month <= 99999 USD' --format json -o run.h5
+expect 4 "a run" "$NINES" run $scenario --replications 2 --years 0.1 --jobs 1 --set 'expect=cost.month <= 99999 USD' --format json -o run.h5
 grep '"fingerprint"' out >first
 cp $values kept
 expect 2 "a sweep's design over the values" "$NINES" sweep $scenario --set 'sweep={axes: {cluster.partitions: [3]}}' --write $values
@@ -34,6 +34,6 @@ says err "a sweep cannot vary it"
 rm -r team
 expect 0 "a merge without the files" "$NINES" merge sweep.csv
 [ "$(wc -l <sweep.csv)" -ge 3 ] || fail "the merged sweep lacks points"
-expect 0 "the run again without the files" "$NINES" run run.h5 --jobs 1 --format json
+expect 4 "the run again without the files" "$NINES" run run.h5 --jobs 1 --format json
 grep '"fingerprint"' out | cmp -s - first || fail "the repeated run differs"
 finish

@@ -86,8 +86,9 @@ class Differences(Folder):
 
     def test_what_may_matter_is_not_called_safe_and_stops_an_enforcing_gate(self):
         closed = ETCD + resource("NetworkPolicy", "{podSelector: {}}")
-        self.change(0, ETCD, closed)
-        self.assertRegex(self.said, r"^Passed: \d+ checks, but 1 change that may matter was not judged.*--enforce")
+        self.change(7, ETCD, closed)
+        self.change(0, ETCD, closed, "--no-enforce")
+        self.assertRegex(self.said, r"^Passed: \d+ checks, but 1 change that may matter was not judged")
         self.change(5, ETCD, closed, "--fail-on", "not-judged")
         self.change(7, ETCD, closed, "--enforce", "--confirm", "change:statefulset-keys")
         self.change(0, ETCD, closed, "--enforce", *self.proposed())
@@ -151,12 +152,12 @@ class Differences(Folder):
         for after in ("2080.yaml", "2110.yaml"):
             self.gate(0, "2080.yaml", after, "--enforce")
             self.assertRegex(self.said, "As before: .* up to ")
-        self.gate(7, "2110.yaml", "2080.yaml", "--enforce")
+        self.gate(7, "2110.yaml", "2080.yaml", "--no-in-place")
         self.assertRegex(self.said, "Needs manual review: new limit: .* Before: ")
         self.gate(0, "2110.yaml", "2080.yaml", "--enforce", *self.proposed())
 
     def test_a_secret_that_looks_like_a_flag_is_not_printed(self):
-        self.change(0, QUEUES, QUEUES.replace("made-up-1", "a --made-up\n      client -pmade-up== --password --made-up"))
+        self.change(0, QUEUES, QUEUES.replace("made-up-1", "a --made-up\n      client -pmade-up== --password --made-up"), "--no-enforce")
 
     def test_harmless_changes_pass(self):
         after = ETCD.replace("info", "warn").replace("team: a", "team: b").replace("3.6.4", "3.6.5")
@@ -200,7 +201,7 @@ class Differences(Folder):
     def test_an_unsafe_setting_that_was_there_before_is_ignored(self):
         forced = ETCD.replace("etcd --", "etcd --force-new-cluster --")
         self.change(0, forced, forced.replace("info", "warn"), "--enforce")
-        self.change(0, forced, ETCD.replace("TZ, value: UTC", "ETCD_FORCE_NEW_CLUSTER, value: 'true'"))
+        self.change(0, forced, ETCD.replace("TZ, value: UTC", "ETCD_FORCE_NEW_CLUSTER, value: 'true'"), "--no-enforce")
 
 
 @unittest.skipUnless(shutil.which("git"), "git is not installed")
@@ -259,7 +260,7 @@ class Fleet(Folder):
 
     def test_a_file_of_no_cluster_may_matter(self):
         self.write({"fleet/network/policy.yaml": resource("NetworkPolicy", "{podSelector: {}}")})
-        self.fleet(0)
+        self.fleet(0, "--no-enforce")
         self.assertNotIn("no less safe", self.said)
         self.assertEqual(self.fleet(7, "--enforce"), {"fleet/network/policy.yaml": ("added", "undecided")})
         self.fleet(0, "--enforce", *self.proposed())
@@ -341,7 +342,7 @@ class Fleet(Folder):
     def test_an_output_replaces_only_an_earlier_result(self):
         self.write({"fleet/notes.json": '{"a": 1}'})
         for name, code in ("notes.json", 2), ("result.json", 0), ("result.json", 0), ("result.md", 0), ("result.md", 0):
-            done = subprocess.run([os.environ["NINES"], "compare", "old", "fleet", "--policy", "safety", "-o", "fleet/" + name],
+            done = subprocess.run([os.environ["NINES"], "compare", "old", "fleet", "--policy", "safety", "--no-enforce", "-o", "fleet/" + name],
                                   cwd=self.folder, capture_output=True, check=False)
             self.assertEqual(done.returncode, code, name)
         self.assertEqual((self.folder / "fleet/notes.json").read_text(), '{"a": 1}')

@@ -160,10 +160,10 @@ class Repository(Folder):
                     self.assertIn("No figures were computed", self.said)
             self.write({"fleet/" + name: self.files[name]})
 
-    def test_a_folder_without_enforce_keeps_its_released_exit_code(self):
+    def test_a_folder_passes_with_no_enforce(self):
         self.write({"fleet/log/kafka.yaml": STRIMZI.replace("replicas: 5", "replicas: 1")})
-        self.gate(0, "fleet", "--base=HEAD")
-        self.assertIn("add --enforce", self.said)
+        self.gate(0, "fleet", "--base=HEAD", "--no-enforce")
+        self.gate(7, "fleet", "--base=HEAD")
 
     def test_unchanged_clusters_pass(self):
         self.gate(0, "fleet", "--base=HEAD", "--enforce")

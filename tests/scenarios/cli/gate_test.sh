@@ -11,7 +11,7 @@ printf 'expect:\n  - uptime.all >= 99%%\n  - cost.month <= 1000 USD\n' >>base.ya
 # nines run with expectations.
 expect 0 "what passes" "$NINES" run base.yaml -q --format junit
 xml out
-says out 'tests="2" failures="0" errors="0"'
+says out 'tests="3" failures="0" errors="0"'
 says out 'file="base.yaml" line="13"'
 says out '<property name="seed" value="1"/>'
 expect 4 "what fails" "$NINES" run base.yaml -q --format junit --set 'expect=[uptime.all >= 99.99999%]'
@@ -87,9 +87,9 @@ says out "0 (exact: the same model and the same seed)"
 expect 5 "a latency in closed form" "$NINES" compare --full dearer.yaml base.yaml --gate --fail-on latency.p99 -q
 says out "(closed form, no interval)"
 sed 's/prices: aws/prices: none/; /cost.month/d' base.yaml >free.yaml
-expect 0 "a bill that one has" "$NINES" compare --full base.yaml free.yaml --gate -q
+expect 0 "a bill that one has" "$NINES" compare --full base.yaml free.yaml --gate --no-enforce -q
 says out "cannot be compared: only BASE has it"
-expect 0 "a bill that one has, as a report" "$NINES" compare base.yaml free.yaml --gate -q --format junit
+expect 0 "a bill that one has, as a report" "$NINES" compare base.yaml free.yaml --gate --no-enforce -q --format junit
 xml out
 says out 'errors="0" skipped="2"'
 says out '<skipped message="cannot be compared: only BASE has it"/>'

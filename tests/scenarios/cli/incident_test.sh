@@ -112,7 +112,7 @@ interrupt_with() {
   "$NINES" incident busy.yaml --length 7days -o long.$2 >out 2>err &
   run=$!
   tries=0
-  until [ -e long.$2.tmp ] || [ $tries -gt 600 ]; do
+  until [ -e long.$2.nines-tmp ] || [ $tries -gt 600 ]; do
     sleep 0.05
     tries=$((tries + 1))
   done
@@ -124,7 +124,7 @@ interrupt_with() {
 }
 interrupt_with INT h5 6
 interrupt_with TERM json 6
-[ ! -e long.h5.tmp ] && [ ! -e long.json.tmp ] || fail "a temporary file stays"
+[ ! -e long.h5.nines-tmp ] && [ ! -e long.json.nines-tmp ] || fail "a temporary file stays"
 silent out
 interrupt_with KILL csv 137
 finish

@@ -24,7 +24,7 @@ sizes small-load.yaml --region us-east-1 --load 1000/day
 sizes azure.yaml --cloud azure --region westeurope --load 50/s
 sizes google.yaml --cloud gcp --region europe-west1 --load 50/s
 expect 0 "to standard output" "$NINES" init --cloud gcp --region europe-west1 --load 50/s
-cmp -s out google.yaml || fail "standard output says something else"
+sed '$d' google.yaml | cmp -s out - || fail "standard output says something else"
 expect 0 "with -o" "$NINES" init --cloud gcp --region europe-west1 --load 50/s -o again.yaml
 cmp -s google.yaml again.yaml || fail "-o says something else"
 for file in small-load azure google; do
@@ -54,8 +54,9 @@ expect 2 "an unknown machine" "$NINES" init --region eu-central-1 --machine m6i.
 says err "did you mean 'm6i.xlarge'?"
 expect 2 "a load without a unit" "$NINES" init --region eu-central-1 --load 200
 expect 2 "a budget of nothing" "$NINES" init --region eu-central-1 --budget cheap
-expect 8 "over a file that is there" "$NINES" init frankfurt.yaml --region eu-central-1
-says frankfurt.yaml "processInstances: 200/s"
+echo "# mine" | cat - frankfurt.yaml >edited.yaml
+expect 0 "over a file that was edited" "$NINES" init edited.yaml --region eu-central-1
+says edited.yaml.bak "processInstances: 200/s"
 
 # --region, --load and --machine change the scenario that init wrote.
 expect 0 "another region" "$NINES" validate frankfurt.yaml --explain --format csv --region eu-west-1 --load 300/s --machine m6i.2xlarge

@@ -4,12 +4,12 @@
 
 # Sends the signal as soon as the temporary result file exists. At this time, nines handles signals.
 interrupt_with() {
-  rm -f long.h5 long.h5.tmp
+  rm -f long.h5 long.h5.nines-tmp
   # The tests may themselves run under nohup, which passes its ignored SIGHUP on.
   env --default-signal=HUP "$NINES" run small.yaml --replications 10000000 --max-time 100s --jobs 2 -o long.h5 >out 2>err &
   run=$!
   tries=0
-  until [ -e long.h5.tmp ] || [ $tries -gt 600 ]; do
+  until [ -e long.h5.nines-tmp ] || [ $tries -gt 600 ]; do
     sleep 0.05
     tries=$((tries + 1))
   done
@@ -19,7 +19,7 @@ interrupt_with() {
   [ "$code" = 6 ] || fail "SIG$1: exit code $code instead of 6"
   says out interrupted
   [ -s long.h5 ] || fail "SIG$1: no file of what is known"
-  [ ! -e long.h5.tmp ] || fail "SIG$1 leaves a temporary file"
+  [ ! -e long.h5.nines-tmp ] || fail "SIG$1 leaves a temporary file"
 }
 interrupt_with INT
 interrupt_with TERM
@@ -28,7 +28,7 @@ interrupt_with HUP
 # nohup ignores SIGHUP, so the run ends by --max-time.
 (trap '' HUP; exec "$NINES" run small.yaml --replications 10000000 --max-time 3s --jobs 1 -o nohup.h5 >out 2>err) &
 run=$!
-until [ -e nohup.h5.tmp ] || ! kill -0 $run 2>/dev/null; do sleep 0.05; done
+until [ -e nohup.h5.nines-tmp ] || ! kill -0 $run 2>/dev/null; do sleep 0.05; done
 kill -HUP $run
 code=0
 wait $run || code=$?

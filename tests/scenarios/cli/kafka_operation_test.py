@@ -5,8 +5,12 @@ import os
 import pathlib
 import random
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 
 DESIGNS = 40 if os.environ.get("NINES_WHOLE_SAMPLES") else 6
 RUN = "run kafka-three-zones --replications 2 --years 0.001"
@@ -29,7 +33,7 @@ CONTAINED = [("broker", "node"), ("node", "zone"), ("zone", "region"), ("disk", 
 
 class KafkaOperation(unittest.TestCase):
     def call(self, words, *settings, codes=(0,)):
-        arguments = [os.environ["NINES"], *words.split(), *(f"--set={setting}" for setting in settings)]
+        arguments = [os.environ["NINES"], *report_only(words.split()), *(f"--set={setting}" for setting in settings)]
         with tempfile.TemporaryDirectory() as folder:
             done = subprocess.run(arguments, cwd=folder, capture_output=True, text=True, check=False)
         self.assertIn(done.returncode, codes, done.stdout + done.stderr)

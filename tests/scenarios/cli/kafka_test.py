@@ -4,15 +4,19 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 
 ROOT = pathlib.Path(os.environ["NINES_SOURCE_DIR"])
 FEW_YEARS = ["--set", "simulation.replications=2"]
 
 
 def nines(*arguments, code=0):
-    done = subprocess.run([os.environ["NINES"], *arguments], capture_output=True, text=True, check=False)
+    done = subprocess.run([os.environ["NINES"], *report_only(arguments)], capture_output=True, text=True, check=False)
     assert done.returncode == code, done.stderr
     return done
 

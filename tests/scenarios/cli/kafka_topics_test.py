@@ -200,7 +200,7 @@ class KafkaFiles(unittest.TestCase):
         for change in {"retention.ms": -1}, {"retention.ms": 2**63 - 1}, {"cleanup.policy": "compact"}:
             unlimited = self.saved(strimzi(changed(cluster, "wide", **change)))
             self.assertIn("deletes records earlier", self.said("compare", unlimited, limited, *GATE, *SHORT, code=5))
-            self.nines("compare", limited, unlimited, *GATE, *SHORT)
+            self.nines("compare", limited, unlimited, *GATE, *SHORT, "--no-enforce")
 
     def test_the_gate_judges_what_a_scenario_overrides(self):
         for seed in range(CLUSTERS):

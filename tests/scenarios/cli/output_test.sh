@@ -2,7 +2,7 @@
 # A result file is complete or does not exist, and every write error is reported.
 . "$(dirname "$0")/common.sh"
 no_leftovers() {
-  left=$(find . -name '*.tmp' | head -n 3)
+  left=$(find . -name '*.nines-tmp' | head -n 3)
   [ -z "$left" ] || fail "$1 leaves $left"
 }
 

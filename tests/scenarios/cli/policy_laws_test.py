@@ -12,13 +12,16 @@ import subprocess
 import sys
 import tempfile
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
+
 NINES = os.environ["NINES"]
 LIBRARY = pathlib.Path(__file__).resolve().parents[3] / "scenarios/library"
 YEAR_MIN = 525960
 
 
 def nines(*words):
-    return subprocess.run([NINES, *map(str, words), "-q"], text=True, capture_output=True, check=False)
+    return subprocess.run([NINES, *report_only(map(str, words)), "-q"], text=True, capture_output=True, check=False)
 
 
 def generated(number):

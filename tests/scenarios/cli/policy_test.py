@@ -7,6 +7,7 @@ import sys
 import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 from samples import WHOLE, every, first  # noqa: E402
 
 NINES = os.environ["NINES"]
@@ -49,7 +50,7 @@ FIVE = ("brokers: 3, replication: 3", "brokers: 5, replication: 5")
 
 
 def nines(code, *words):
-    done = subprocess.run([NINES, *words, "-q"], text=True, capture_output=True, check=False)
+    done = subprocess.run([NINES, *report_only(words), "-q"], text=True, capture_output=True, check=False)
     assert done.returncode == code, f"{words} ends with {done.returncode}:\n{done.stdout}{done.stderr}"
     return " ".join((done.stdout + done.stderr).split())
 
@@ -59,7 +60,8 @@ def compare(code, before, after, *options, policy=("--policy", "safety")):
     assert isinstance(after, str) or after[0] in before
     pathlib.Path("before.yaml").write_text(before)
     pathlib.Path("after.yaml").write_text(after if isinstance(after, str) else before.replace(*after))
-    return nines(code, "compare", "before.yaml", "after.yaml", *policy, *options)
+    steps = [] if "--in-place" in options else ["--no-in-place"]
+    return nines(code, "compare", "before.yaml", "after.yaml", *policy, *steps, *options)
 
 
 def git(*words):

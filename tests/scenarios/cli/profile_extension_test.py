@@ -12,6 +12,9 @@ SOURCE = pathlib.Path(os.environ["NINES_SOURCE_DIR"])
 sys.path.insert(0, str(SOURCE / "tests/scenarios/serve"))
 from served import Server  # noqa: E402
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
+
 SCENARIO = """apiVersion: nines/v1
 kind: Scenario
 metadata: {name: s}
@@ -37,7 +40,7 @@ class ProfileExtension(unittest.TestCase):
         (self.folder / f"{name}.yaml").write_text(head + body + "\n")
 
     def nines(self, *arguments, code=0):
-        done = subprocess.run([os.environ["NINES"], *arguments, "--jobs", "1"], cwd=self.folder,
+        done = subprocess.run([os.environ["NINES"], *report_only(arguments), "--jobs", "1"], cwd=self.folder,
                               capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, (arguments, done.stderr))
         return done.stdout if code == 0 else done.stderr

@@ -4,10 +4,14 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import tempfile
 import unittest
 
 import yaml
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 
 FIELDS = {"countsBytes": True, "runsRaft": False, "truncatesDamagedLog": True, "members.changeable": False}
 OF_KAFKA = r"(?i)controller|in.?sync|\bISR\b"
@@ -19,7 +23,7 @@ ONE_GROUP = ["--set", "cluster.partitions=1"]
 
 
 def nines(*arguments):
-    done = subprocess.run([os.environ["NINES"], *arguments], capture_output=True, text=True, check=False)
+    done = subprocess.run([os.environ["NINES"], *report_only(arguments)], capture_output=True, text=True, check=False)
     return done.returncode, " ".join((done.stdout + done.stderr).split())
 
 
@@ -48,7 +52,7 @@ class ProfileFields(unittest.TestCase):
         return folder / "s.yaml"
 
     def metrics(self, scenario, *settings):
-        done = subprocess.run([os.environ["NINES"], "run", scenario, *SHORT, *settings, "--format", "json"],
+        done = subprocess.run([os.environ["NINES"], "run", scenario, *SHORT, *settings, "--no-enforce", "--format", "json"],
                               capture_output=True, text=True, check=True)
         return json.loads(done.stdout)["metrics"]
 

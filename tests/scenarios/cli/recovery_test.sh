@@ -26,7 +26,7 @@ operations: {failover: {}}
 faults: {it: {scope: region, effect: replace, rate: 1/year, duration: 10h}}
 YAML
 four='{profile: camunda-8.8, brokers: 4, partitions: 1, replication: 4, load: {processInstances: 10/s}}'
-two() { expect 0 "$1" "$NINES" run two.yaml --full "$2" --set "$3" --set "$4" --set "expect=[$5]"; }
+two() { expect 0 "$1" "$NINES" run two.yaml --no-enforce --full "$2" --set "$3" --set "$4" --set "expect=[$5]"; }
 
 two "faults that cost a region only together" --replications=2 "cluster=$four" 'faults.it={scope: node, effect: stop, rate: 30/year, duration: 20h}' 'rto.it <= 1min'
 for text in rto.it.p95 rto.it.failback; do says out "$text"; done

@@ -15,10 +15,8 @@ expect 0 "the same page again" "$NINES" report small.yaml --jobs 1
 cmp -s first.html report.html || fail "threads change the page"
 
 echo "notes" >notes.html
-expect 8 "a file of the user" "$NINES" report small.yaml -o notes.html
-one_error
-says err "is not overwritten"
-[ "$(cat notes.html)" = notes ] || fail "a file of the user is overwritten"
+expect 0 "a file of the user" "$NINES" report small.yaml -o notes.html
+[ "$(cat notes.html.bak)" = notes ] || fail "a file of the user is lost"
 expect 8 "a folder that does not exist" "$NINES" report small.yaml -o nowhere/report.html
 one_error
 expect 8 "a scenario that does not exist" "$NINES" report nowhere.yaml

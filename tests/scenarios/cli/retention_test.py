@@ -49,7 +49,7 @@ class Retention(unittest.TestCase):
     def test_explain_proposes_backups_that_undo_a_mistake(self):
         self.assertRegex(self.nines("explain etcd-three-zones --set regions=3"),
                          r"Backups +the cluster has no backups, so an operator error can destroy all data")
-        said = self.nines("explain etcd-three-zones --set operations.backup.every=24h --set costs.backups.kept=2 --set", "expect=[rpo <= 61min]")
+        said = self.nines("explain etcd-three-zones --no-enforce --set operations.backup.every=24h --set costs.backups.kept=2 --set", "expect=[rpo <= 61min]")
         self.assertRegex(said, r"(?s)every: (1h|60min).*kept: 48")
 
     def test_an_advice_keeps_its_promises_also_in_the_scenario_of_its_values(self):

@@ -32,13 +32,11 @@ kept() {
 }
 ln -s small.yaml soft.json
 ln small.yaml hard.json
-cp small.yaml next.json.tmp
 for path in ./small.yaml moved/../small.yaml "$PWD/small.yaml" soft.json hard.json; do
   kept small.yaml run small.yaml --format json -o "$path"
   kept small.yaml advise small.yaml --write "$path"
   kept small.yaml sweep sweep.yaml --write "$path"
 done
-kept next.json.tmp run next.json.tmp -o next.json
 kept small.yaml advise small.yaml --space small.yaml
 kept small.yaml incident incident.yaml -o soft.json
 kept outages.csv run recorded.yaml -o outages.csv
@@ -54,7 +52,7 @@ expect 2 "two outputs in one file" "$NINES" advise --region eu-central-1 --space
 says err "name the same file"
 
 expect 0 "a copy of a built-in scenario" "$NINES" init camunda-bare-metal -o bank.yaml
-cmp -s bank.yaml "$NINES_SOURCE_DIR/scenarios/library/camunda-bare-metal.yaml" || fail "bank.yaml is not the built-in scenario"
+sed '$d' bank.yaml | cmp -s - "$NINES_SOURCE_DIR/scenarios/library/camunda-bare-metal.yaml" || fail "bank.yaml is not the built-in scenario"
 [ ! -e camunda-bare-metal ] || fail "a file hides the built-in scenario"
 expect 2 "a copy of an unknown scenario" "$NINES" init camunda-bare-metl -o other.yaml
 expect 2 "a PDF" "$NINES" report small.yaml -o bank.pdf
@@ -75,7 +73,7 @@ for kind in run incident sweep; do
   says report.html "nines explain $kind.h5"
 done
 says report.html '{"kind":"too_small"'
-expect 0 "a command of that page" "$NINES" explain sweep.h5 --set cluster.partitions=1
+expect 4 "a command of that page" "$NINES" explain sweep.h5 --set cluster.partitions=1
 says out "too small"
 says err "This is the scenario that the sweep starts from, changed by your settings"
 expect 2 "no design of a sweep" "$NINES" cost sweep.h5

@@ -127,7 +127,7 @@ class EveryOutput(Commands):
 
 class Choices(Commands):
     def test_an_slo_is_about_requests_and_explain_gives_their_causes(self):
-        self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%"), r"SLO +✗ not met: requests fail \S+ times as often")
+        self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.99%", codes=(4,)), r"SLO +✗ not met: requests fail \S+ times as often")
         self.assertRegex(self.nines("run sites.yaml --method exact --slo 99.5%"), "SLO +✓ met")
         self.assertRegex(self.nines("explain sites.yaml"), r"Requests fail +mainly because of link failures between sites\s+\(about\s+9\d\s%\)")
 

@@ -42,13 +42,13 @@ class SmallMachines(unittest.TestCase):
         swept = self.nines("sweep", *UNKNOWN, "--vary", "load=100/s,200/s", "--method", "exact")
         self.assertEqual(swept.count("not a known machine type"), 1)
 
-    def test_the_verdict_names_its_reason_and_fails_only_with_enforce(self):
+    def test_the_verdict_names_its_reason_and_fails(self):
         witness = ["--set", "cluster.witness=1"]
-        self.assertIn("✗ cannot work: the product has no witness", self.run_exact(*witness))
-        self.run_exact(*witness, "--enforce", code=4)
+        self.assertIn("✗ cannot work: the product has no witness", self.run_exact(*witness, code=4))
+        self.run_exact(*witness, "--no-enforce")
 
     def test_an_overloaded_burstable_machine_is_named_in_one_alarm(self):
-        said = self.run_exact("--load", "20000/s")
+        said = self.run_exact("--load", "20000/s", code=4)
         self.assertEqual(said.count("The cluster is too small"), 1)
         self.assertIn("t3.small is burstable", said)
 

@@ -37,7 +37,7 @@ faults:
 expect: [uptime.all >= 99.9%]
 sweep: {axes: {cluster.raft.electionTimeout: [200ms, 500ms, 5s]}}
 YAML
-expect 7 "an unstable point is undecided" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q --section scorecard -o timers.h5 -o timers.csv
+expect 4 "an unstable point cannot work" "$NINES" sweep timers.yaml --method exact --seed "$seed" -q --section scorecard -o timers.h5 -o timers.csv
 on_board '[a-z]: ✗ cannot work: unstable'
 on_board '> election timeout 5s .*'
 says out p99
@@ -63,7 +63,7 @@ expect 0 "an unstable point does not take the time of the others" \
   "$NINES" sweep timers.yaml --seed "$seed" --years 1 --replications 20 --max-time 6s --jobs 1 --pass any -q --section scorecard
 has_row '200ms .*\(unstable\)[ -]*'
 has_row '5s .* 99\.9.*'
-expect 7 "no design has figures" "$NINES" sweep timers.yaml --method exact -q --only electionTimeout=200ms --pass any --write none.yaml
+expect 4 "no design has figures" "$NINES" sweep timers.yaml --method exact -q --only electionTimeout=200ms --pass any --write none.yaml
 [ ! -e none.yaml ] || fail "a design without figures is written"
 
 cp small.yaml rates.yaml
@@ -108,14 +108,14 @@ clusters:
   tests: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 3, replication: 1, load: none}
 sweep: {axes: {clusters.orders.replication: [1, 3]}}
 YAML
-expect 0 "several clusters" "$NINES" sweep both.yaml --method exact -q --section scorecard -o both.html
+expect 0 "several clusters" "$NINES" sweep both.yaml --method exact --no-enforce -q --section scorecard -o both.html
 has_row '1 +99\.9[0-8].*'
 has_row '3 +99\.999.*'
 says out "refer to cluster orders"
 says out "no failed broker"
 
-expect 0 "the workers' times" "$NINES" sweep both.yaml --method exact --verbose
+expect 0 "the workers' times" "$NINES" sweep both.yaml --method exact --no-enforce --verbose
 says err "Workers: "
-expect 0 "no times without --verbose" "$NINES" sweep both.yaml --method exact
+expect 0 "no times without --verbose" "$NINES" sweep both.yaml --method exact --no-enforce
 grep -q "Workers: " err && fail "the workers' times are printed without --verbose"
 finish

@@ -198,7 +198,7 @@ class Numbers(InFolder):
 
 class Sweeps(InFolder):
     def test_a_design_that_cannot_be_solved_names_the_method_to_give(self) -> None:
-        done = self.nines("sweep", "etcd-three-zones", "--rtt", "150ms", "--vary", "election-timeout=100ms", code=7)
+        done = self.nines("sweep", "etcd-three-zones", "--rtt", "150ms", "--vary", "election-timeout=100ms", code=4)
         self.assertIn("Use --method simulate", " ".join(done.stdout.split()))
 
     def test_an_incident_stops_only_the_command_that_plays_it(self) -> None:

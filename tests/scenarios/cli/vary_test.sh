@@ -61,7 +61,7 @@ says best.yaml "replication: 3"
 expect 0 "the best design" "$NINES" run best.yaml --method exact
 expect 0 "a page of the result" "$NINES" report whole.h5 -o whole.html
 says whole.html "--vary replicas=1,3"
-expect 0 "a design of the result" "$NINES" explain whole.h5 --set replicas=1
+expect 4 "a design of the result" "$NINES" explain whole.h5 --set replicas=1
 for shard in 1 2; do expect 0 "shard $shard" "$NINES" sweep "$@" --shard $shard/2 -o parts.csv; done
 expect 8 "the journal of other values" "$NINES" sweep "$@" --vary zones=1,3 --shard 1/2 -o parts.csv --resume
 expect 0 "--resume" "$NINES" sweep "$@" --shard 1/2 -o parts.csv --resume

@@ -27,7 +27,6 @@ FILES = {
     "imported": "apiVersion: nines/v1\nkind: Scenario\nfrom: values.yaml\ncatalogs: {faults: none}\nexpect: [layout.zones >= 1]\n",
 }
 EXACT = " --method exact"
-HINT = "With --enforce"
 
 
 class Scope(unittest.TestCase):
@@ -44,22 +43,21 @@ class Scope(unittest.TestCase):
         self.assertEqual(done.returncode, code, line + done.stdout + done.stderr)
         return " ".join(done.stdout.split())
 
-    def test_only_enforce_changes_a_released_code(self):
+    def test_the_verdict_decides_the_code_unless_that_is_switched_off(self):
         for line in ("run one.yaml --load 900/s", "run one.yaml one.yaml --load 900/s", "run two.yaml --slo 99.99%",
                      "run one.yaml two.yaml --slo 99.99%", "sweep free.yaml --vary zones=1,3 --load 900/s",
                      "sweep one.yaml --vary machine=m6i.large,m6i.4xlarge --set partitions=6 --load 300/s --pass all"):
-            for option, code in (("", 0), (" --enforce", 4)):
+            for option, code in (("", 4), (" --no-enforce", 0)):
                 with self.subTest(line + option):
-                    self.assertEqual(self.nines(line + EXACT + option + " -o j.xml", code).count(HINT), code == 0)
+                    self.nines(line + EXACT + option + " -o j.xml", code)
                     self.assertEqual("<failure" in (self.folder / "j.xml").read_text(), code == 4)
-        self.assertNotIn(HINT, self.nines("run one.yaml" + EXACT))
 
-    def test_a_merge_can_enforce(self):
+    def test_a_merge_follows_the_verdict(self):
         for file, line in {"b.csv": "run one.yaml ./imported.yaml", "s.csv": "sweep free.yaml --vary zones=1,3"}.items():
             for shard in (1, 2):
                 self.nines(f"{line} --load 900/s --shard {shard}/2 -o {file}" + EXACT)
-            self.assertIn(HINT, self.nines("merge " + file))
-            self.nines("merge --enforce " + file, 4)
+            self.nines("merge --no-enforce " + file)
+            self.nines("merge " + file, 4)
 
     def test_a_sweep_in_which_no_design_fits_fails_for_everyone(self):
         for rule in ("any", "all"):
@@ -72,13 +70,13 @@ class Scope(unittest.TestCase):
 
     def test_unread_settings_come_first(self):
         for line in ("run imported.yaml", "sweep imported.yaml --vary partitions=1,3", "compare imported.yaml imported.yaml"):
-            result = json.loads(self.nines(line + EXACT + " --format json"))
+            result = json.loads(self.nines(line + EXACT + " --format json", 7))
             self.assertRegex(result["answer"][0], "leaves out .*ZEEBE_BROKER_DATA_BACKUP_STORE")
-            self.assertIn("✓ met (partly judged)", " ".join(result["answer"]))
+            self.assertIn("? undecided", " ".join(result["answer"]))
             scope = result.get("evaluations", [result])[0]["design_verdict"]["scope"]
             self.assertEqual((scope["judged"], scope["left_out"][0]["file"]), (["layout.zones >= 1"], "values.yaml"))
             self.assertTrue(scope["assumed"])
-        self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT), "^2 scenarios: 2 met \\(1 only partly judged\\)")
+        self.assertRegex(self.nines("run imported.yaml one.yaml" + EXACT, 7), "^2 scenarios: 1 met, 1 undecided \\(1 only partly judged\\)")
 
     def test_a_written_import_leaves_out_the_same_as_its_files(self):
         (self.folder / "values.yaml").write_text(FILES["values"] + "  command: [start, --password=made-up]\n")
@@ -87,7 +85,7 @@ class Scope(unittest.TestCase):
         self.assertNotIn("made-up", text)
         scopes = []
         for name in ("written", "imported"):
-            result = json.loads(self.nines(f"run {name}.yaml --set catalogs.faults=none --format json" + EXACT))
+            result = json.loads(self.nines(f"run {name}.yaml --set catalogs.faults=none --no-enforce --format json" + EXACT))
             self.assertRegex(result["answer"][0], "leaves out")
             scopes.append([one | {"file": "", "line": 0} for one in result["design_verdict"]["scope"]["left_out"]])
         self.assertEqual(*scopes)
@@ -105,9 +103,9 @@ class Scope(unittest.TestCase):
         self.nines(line + " --strict", 7)
 
     def test_an_advice_a_validation_and_a_stored_sweep_have_the_scope(self):
-        self.assertIn("in the part that is checked", self.nines("validate imported.yaml"))
+        self.assertIn("because a setting was not read", self.nines("validate imported.yaml", 7))
         self.assertIn("The verdict covers", self.nines("advise kraft-three-zones --machine m6i.large --only regions=1"))
-        self.nines("sweep imported.yaml --vary partitions=1,3 -o s.h5")
+        self.nines("sweep imported.yaml --vary partitions=1,3 -o s.h5", 7)
         self.assertTrue(json.loads(self.nines("report s.h5 --scorecard --format json"))["designs"][0]["partly_judged"])
 
     def test_the_whole_comes_first_and_may_miss_what_each_cluster_meets(self):

@@ -5,8 +5,12 @@ import pathlib
 import re
 import shlex
 import subprocess
+import sys
 import tempfile
 import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 
 CLAIM = [{"metadata": {"name": "data"}, "spec": {"resources": {"requests": {"storage": "12Gi"}}}}]
 ETCD = "registry.example.org/etcd:v3.6.2"
@@ -50,7 +54,8 @@ class Case(unittest.TestCase):
         self.folder = pathlib.Path(folder.name)
 
     def nines(self, call, codes=(0,)):
-        done = subprocess.run([os.environ["NINES"], *shlex.split(call)], cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        words = [os.environ["NINES"], *report_only(shlex.split(call))]
+        done = subprocess.run(words, cwd=self.folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         self.assertIn(done.returncode, codes, f"{call}\n{done.stdout}")
         return " ".join(done.stdout.split())
 

@@ -420,7 +420,7 @@ class Gate(InRepository):
         self.write(files("StatefulSet"))
         self.nines(*policy, code=7)
         self.assertIn("kustomize build --enable-helm .", self.said)
-        self.nines(*policy, "--confirm", "unread-files")
+        self.nines(*policy, "--confirm", "unread-files", "--no-enforce")
         self.commit({})
         for size, code in first(1, [("64Gi", 7), ("32Gi", 0), ("16Gi", 5)]):
             self.write(files("StatefulSet", size))

@@ -1,7 +1,5 @@
 #include "tests/scenarios/import/imports.hpp"
 
-#include <regex>
-
 #include <gtest/gtest.h>
 
 namespace nines::scenarios {
@@ -59,7 +57,5 @@ Imported import_files(const std::vector<SourceFile>& files, const ImportSettings
     return std::nullopt;
   }));
 }
-
-std::string without_comments(const std::string& scenario) { return std::regex_replace(scenario, std::regex(" *#.*\n"), "\n"); }
 
 }  // namespace nines::scenarios

@@ -22,6 +22,4 @@ Imported import_kubectl(const std::vector<SourceFile>& files, const ImportSettin
 // `neighbours` are the files that the others may name.
 Imported import_files(const std::vector<SourceFile>& files, const ImportSettings& settings = {}, const std::vector<SourceFile>& neighbours = {});
 
-std::string without_comments(const std::string& scenario);  // They name lines, which may move.
-
 }  // namespace nines::scenarios

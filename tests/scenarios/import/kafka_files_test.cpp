@@ -8,6 +8,7 @@
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/import/kafka/images.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/text/comments.hpp"
 #include "tests/scenarios/import/imports.hpp"
 
 namespace nines::scenarios::kafka_files_test {

@@ -6,6 +6,7 @@
 #include <boost/algorithm/string/split.hpp>
 #include <gmock/gmock.h>
 
+#include "scenarios/text/comments.hpp"
 #include "tests/scenarios/import/imports.hpp"
 #include "tests/support/seeds.hpp"
 

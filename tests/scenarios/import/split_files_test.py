@@ -231,12 +231,12 @@ class Neighbours(Split):
         self.one_file_each("old", *kafka())
         self.assertIn("no node pools", self.nines("run old/bus.yaml", (3,)))
 
-    def test_a_batch_names_all_files_of_a_cluster_that_it_skips(self):
+    def test_a_batch_has_one_row_for_all_files_of_a_cluster(self):
         files = self.one_file_each("old", *etcd())
         self.write("old/own.yaml", {"apiVersion": "nines/v1", "kind": "Scenario", "from": "values.yaml"})
         self.write("old/values.yaml", {"orchestration": {"clusterSize": "3"}})
-        self.assertIn("Skipped 1 cluster without", self.nines("validate old"))
-        self.assertEqual(sorted(self.answer(f"run old {QUICK}")["skipped_clusters"]), sorted(files.split()))
+        self.assertEqual(len(self.answer("validate old -q --format json")), 2)
+        self.assertEqual([row["status"] for row in self.answer(f"run old {QUICK}")["scenarios"]], ["not_judged"] * 2)
         self.assertEqual(len(self.answer(f"run old {files} {QUICK}")["scenarios"]), 2)
 
 

@@ -2,6 +2,8 @@
 
 #include <gmock/gmock.h>
 
+#include "analysis/report/detail/verdict.hpp"
+
 namespace nines::scenarios::unread_alarms_test {
 
 using analysis::Alarm;
@@ -21,6 +23,8 @@ TEST(UnreadAlarms, AreConditionalAndNameTheSettingIfItConcernsTheirResource) {
     EXPECT_THAT(alarm_with(subject, setting).text, testing::HasSubstr(setting));
   }
 }
+
+TEST(UnreadAlarms, LeaveTheVerdictUndecided) { EXPECT_TRUE(analysis::verdict_of({}, {alarm_with("disk", "cleanup.policy")}).depends_on_unread()); }
 
 TEST(UnreadAlarms, StayIfTheSettingConcernsAnotherResource) {
   EXPECT_EQ(alarm_with("disk", "zeebe.broker.threads.cpuThreadCount").kind, Alarm::Kind::cannot_work);

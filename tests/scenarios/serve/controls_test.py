@@ -75,7 +75,7 @@ class Controls(unittest.TestCase):
             with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
                 file.write(design["text"])
                 file.flush()
-                done = subprocess.run([NINES, "explain", file.name, "--format", "json"], capture_output=True, text=True, check=True)
+                done = subprocess.run([NINES, "explain", file.name, "--format", "json", "--no-enforce"], capture_output=True, text=True, check=True)
             rows = json.loads(done.stdout).get("repair", {"rows": []})["rows"]
             self.assertEqual([f"{row['path']}={row['value']}" for row in rows], steps[0]["change"]["value"].split("\n") if steps else [], field)
             compared += bool(steps)

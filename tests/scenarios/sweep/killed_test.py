@@ -98,7 +98,7 @@ def main():
         assert process.returncode in ((0, 8) if held else (8,)), (process.returncode, held, limit, error)
         if process.returncode != 0:
             assert "cannot write" in error, error
-            assert not os.path.exists("full.h5") and not os.path.exists("full.h5.tmp")
+            assert not os.path.exists("full.h5") and not os.path.exists("full.h5.nines-tmp")
         process = run("full.h5", "--resume")
         assert process.wait() == 0, process.stderr.read()
         judge("full.h5", f"a disk full after {limit} bytes")

@@ -18,14 +18,14 @@ fi
 for shards in "$NINES_SOURCE_DIR"/tests/released/*/shards.tar.xz; do
   tar xf "$shards"
   build=$(grep -ao -m 1 '"sources":"[0-9a-f]*' zones.csv.journal/1-of-2.journal | cut -d '"' -f 4)
-  expect 0 "merge $shards" "$NINES" merge zones.csv --full
+  expect 0 "merge $shards" "$NINES" merge zones.csv --no-enforce --full
   says err "-$build): 4 finished units kept"
   says out "2 designs, 80 replications"
   says out "-$build"
   grep -q '^0,1,uptime.all,.*quorum exact' zones.csv || fail "the merged uptime lacks the rare outages, which only the solver has"
 done
 tar xf "$released/shards.tar.xz"
-expect 0 "modes that the first release lacked" "$NINES" merge zones.csv --format json
+expect 0 "modes that the first release lacked" "$NINES" merge zones.csv --no-enforce --format json
 says out "lacked these failure modes: volume-loss, zone-loss, site-loss"
 
 # The version of a result is only named if versions differ.

@@ -15,7 +15,7 @@ TEST(Characters, AreDecodedFromValidUtf8) {
 }
 
 TEST(Characters, ATextStaysAsItIs) {
-  for (const char* text : {"", "Überlast", "停电", "Отключение", "👩‍🚒 🔥", "a: 1", "::1 and fe80::1", "see #12 [x]"}) {
+  for (const char* text : {"", "Überlast", "停电", "Отключение", "👩‍🚒 🔥", "a: 1", "fe80::1 and ::1", "see #12 [x]"}) {
     EXPECT_EQ(safe_line(text), text);
     EXPECT_EQ(safe_lines(text), text);
   }
@@ -35,6 +35,10 @@ TEST(Characters, NoTextSendsACommand) {
             "?abc")
       << "a mark that reverses the text behind it";
   EXPECT_EQ(safe_lines("a\n\t::error::b\n"), "a\n\t?:error::b\n");
+}
+
+TEST(Characters, NoLineOfAFinishedTextBeginsWithTwoColons) {
+  EXPECT_EQ(without_commands("::a\nb ::c\n  ::d::e\r::f\n:::"), "?:a\nb ::c\n  ?:d::e\r?:f\n?::");
 }
 
 }  // namespace characters_test

@@ -2,7 +2,7 @@
 # and cli/camunda_test.py what the peak does.
 descriptive: [scenario.apiVersion, scenario.kind, scenario.metadata, sweepFile.apiVersion, sweepFile.kind, sweepFile.metadata, incidentFile.apiVersion,
   incidentFile.kind, incidentFile.metadata, metadata.name, metadata.question, fault.source, exchange.source, exchange.date, axis.labels,
-  scenario.unread, loadByRate.peak, loadByRate.assumed, topology.assumedRegions]
+  scenario.unread, scenario.confirmed, loadByRate.peak, loadByRate.assumed, topology.assumedRegions]
 # Keys that choose how the same figures are computed. The tests of tests/seeded and tests/scenarios/sweep compare the methods.
 methods: [simulation.fidelity, sweep.method, sweepFile.method]
 
