@@ -131,10 +131,9 @@ std::string json(const Report& report) {
 std::string json(const Book& book) {
   Json all{{"schema_version", 1}, {"tool", "nines"}};
   std::vector<std::string> answer = sentences(book.answer);
-  if (!book.verdict.empty()) {
-    all["verdict"] = book.verdict;
-    answer.insert(answer.begin(), book.answer.title);
-  }
+  if (!book.verdict.empty()) all["verdict"] = book.verdict;
+  // Without a board, the title states the verdict.
+  if (!book.verdict.empty() && !book.answer.board) answer.insert(answer.begin(), book.answer.title);
   all.update(Json{{"title", book.title}, {"headline", book.headline}, {"notes", book.notes}});
   if (!answer.empty()) all["answer"] = answer;
   if (!book.version.empty()) {

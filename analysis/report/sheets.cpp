@@ -111,8 +111,8 @@ std::string text(const Book& book, const View& view) {
 }
 
 std::string markdown(const Book& book) {
-  std::string out =
-      has_answer(book) ? markdown(answer_of(book), book.verdict.empty() ? book.title : book.answer.title) : "## " + escaped(book.title) + "\n\n";
+  std::string out = has_answer(book) ? markdown(answer_of(book), book.verdict.empty() || book.answer.board ? book.title : book.answer.title)
+                                     : "## " + escaped(book.title) + "\n\n";
   for (const std::string& line : book.headline) out += escaped(line) + "<br>\n";
   if (!book.picture.empty()) out += "\n```\n";
   for (const std::string& line : book.picture) out += plain(line) + '\n';

@@ -21,7 +21,7 @@ constexpr std::string_view checksum_comment = "# With this checksum, nines notic
 
 // A file has the mark if its title matches, and if its text has all phrases in this order.
 struct OutputMark {
-  const char* title;                          // A pattern of the shell, without the '#' of a Markdown heading.
+  const char* title = "";                     // A pattern of the shell, without the '#' of a Markdown heading.
   std::array<std::string_view, 3> phrases{};  // A blank stands for any white space, and '^' for the beginning of the file.
 };
 

@@ -107,7 +107,8 @@ class Files(InAFolder):
     def test_a_folder_gives_its_scenarios_and_counts_the_other_files(self):
         others = {"README.md": "a: [", "two.yaml": "kind: Pod\napiVersion: v1\n---\nkind: Service\napiVersion: v1\n", "empty.yml": "",
                   "sweep.yaml": "apiVersion: nines/v1\nkind: Sweep\n", "needs.yaml": "apiVersion: nines/v1\nkind: Requirements\n", "other.json": "{"}
-        self.write("in", {**others, "values.yaml": VALUES, "b.YML": SMALL, "a/deep/er.yaml": SMALL, ".git/hidden.yaml": "a: [", "typo.yaml": SMALL.replace("Scenario", "Senario"),
+        self.write("in", {**others, "values.yaml": VALUES, "b.YML": SMALL, "a/deep/er.yaml": SMALL, ".git/hidden.yaml": "a: [",
+                          "typo.yaml": SMALL.replace("Scenario", "Senario"),
                           "headless.yaml": SMALL.split("\n", 2)[2], "io.yaml": SMALL.replace("nines/", "nines.io/"),
                           "escaped.json": json.dumps(yaml.safe_load(SMALL)).replace("/", "\\/")})
         os.symlink("..", "in/a/loop")

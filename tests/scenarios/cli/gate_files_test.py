@@ -154,7 +154,7 @@ class Differences(Folder):
             self.assertRegex(self.said, "As before: .* up to ")
         self.gate(7, "2110.yaml", "2080.yaml", "--no-in-place")
         self.assertRegex(self.said, "Needs manual review: new limit: .* Before: ")
-        self.gate(0, "2110.yaml", "2080.yaml", "--enforce", *self.proposed())
+        self.gate(0, "2110.yaml", "2080.yaml", "--no-in-place", *self.proposed())
 
     def test_a_secret_that_looks_like_a_flag_is_not_printed(self):
         self.change(0, QUEUES, QUEUES.replace("made-up-1", "a --made-up\n      client -pmade-up== --password --made-up"), "--no-enforce")

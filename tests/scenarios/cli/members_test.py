@@ -125,7 +125,7 @@ operations: {memberReplacement: {takes: 6h}}""")
     def test_a_product_without_learners_or_witnesses_says_so(self):
         text = scenario("camunda-8.9", 4)
         self.assertIn("Camunda has no brokers without a vote", self.words("run", text, "--method", "exact", "--set", "cluster.learners=1", "--no-enforce"))
-        self.assertIn("Camunda has no witness", self.words("run", text, "--method", "exact", "--set", "cluster.witness=1"))
+        self.assertIn("Camunda has no witness", self.words("run", text, "--method", "exact", "--set", "cluster.witness=1", "--no-enforce"))
 
     def test_brokers_that_go_without_their_partitions_take_their_quorums(self):
         text = scenario("camunda-8.9", 6, 6, load="{processInstances: 5/s}", script=["{at: 1min, do: scale, brokers: 3}"], length="5min")

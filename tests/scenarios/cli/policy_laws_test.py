@@ -65,11 +65,11 @@ def clear_gains(before, after):
 
 def check_pair(what, before, after, gains, options=()):
     faults = []
-    forward = nines("compare", before, after, "--policy", "safety", *options)
+    forward = nines("compare", before, after, "--policy", "safety", "--no-in-place", *options)
     if forward.returncode != 0:
         faults.append(f"{what} ends with {forward.returncode}:\n{forward.stdout}{forward.stderr}")
     if gains:
-        reverse = nines("compare", after, before, "--policy", "safety", *options)
+        reverse = nines("compare", after, before, "--policy", "safety", "--no-in-place", *options)
         if reverse.returncode != 5:
             faults.append(f"the reverse of {what} ends with {reverse.returncode}, though it loses {gains}:\n{reverse.stdout}{reverse.stderr}")
     return faults

@@ -65,7 +65,7 @@ TEST(ReleasedShards, MergeWithLaterCatalogues) {
   const Catalogs later = later_catalogs();
   int releases = 0;
   for (const auto& release : std::filesystem::directory_iterator(source_path("tests/released"))) {
-    if (!std::filesystem::exists(release.path() / "surface.txt")) continue;
+    if (!std::filesystem::exists(release.path() / "shards.tar.xz")) continue;
     ++releases;
     const analysis::test::Folder folder;
     unpack_shards(release, folder);
@@ -74,7 +74,7 @@ TEST(ReleasedShards, MergeWithLaterCatalogues) {
       expect_shares_as_in(folder / result, merged(folder / (result + ".journal"), later));
     }
   }
-  EXPECT_GE(releases, 3);
+  EXPECT_GE(releases, 7);
 }
 
 // In the second direction, the reader lacks a mode and a capability of the writer.

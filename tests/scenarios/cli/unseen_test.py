@@ -149,7 +149,8 @@ class Private(Case):
         top, exact = shlex.quote(str(self.top)), " --method exact"
         self.nines(f"run {top}/project/mine.yaml -o a.h5" + exact)
         for line, name in ((f"report {top}/project/mine.yaml", "mine.yaml"), (f"report {top}/project/a.h5", "a.h5"), ("report from.yaml", "from.yaml"),
-                           (f"run {top}/outside" + exact, "outside/a/values.yaml"), (f"run ../../{shlex.quote(self.top.name)}/project/mine.yaml" + exact, "mine.yaml"),
+                           (f"run {top}/outside" + exact, "outside/a/values.yaml"),
+                           (f"run ../../{shlex.quote(self.top.name)}/project/mine.yaml" + exact, "mine.yaml"),
                            (f"sweep {top}/project/mine.yaml --vary zones=1,3", "mine.yaml"),
                            (f"compare {top}/outside/a/values.yaml {top}/outside/b/values.yaml" + exact, "b/values.yaml")):
             self.nines(line + " -o page.html" + ("" if line.startswith("report") else " --no-enforce"))

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from calls import report_only  # noqa: E402
 from samples import WHOLE, first  # noqa: E402
 
 try:
@@ -96,7 +97,7 @@ class InRepository(unittest.TestCase):
         self.git("commit", "-qm", "change")
 
     def nines(self, *words, code=0, inside="."):
-        done = subprocess.run([os.environ["NINES"], *words], cwd=self.top / inside, capture_output=True, text=True, timeout=120)
+        done = subprocess.run([os.environ["NINES"], *report_only(words)], cwd=self.top / inside, capture_output=True, text=True, timeout=120)
         if code is not None:
             self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         self.said = " ".join((done.stdout + done.stderr).split())
@@ -420,7 +421,7 @@ class Gate(InRepository):
         self.write(files("StatefulSet"))
         self.nines(*policy, code=7)
         self.assertIn("kustomize build --enable-helm .", self.said)
-        self.nines(*policy, "--confirm", "unread-files", "--no-enforce")
+        self.nines(*policy, "--confirm", "unread-files")
         self.commit({})
         for size, code in first(1, [("64Gi", 7), ("32Gi", 0), ("16Gi", 5)]):
             self.write(files("StatefulSet", size))

@@ -13,4 +13,4 @@ cluster:
   replication: 3
   load: {appends: 10/s, size: 1KiB}
 monitoring: {}
-# expect: 15:1: unknown key 'monitoring'; the choices are apiVersion, kind, metadata, catalogs, topology, cluster, clusters, management, operations, costs, faults, script, simulation, incidents, expect, sweep, unread
+# expect: 15:1: unknown key 'monitoring'; the choices are apiVersion, kind, metadata, catalogs, topology, cluster, clusters, management, operations, costs, faults, script, simulation, incidents, expect, sweep, unread, confirmed
