@@ -149,7 +149,8 @@ def _answer(kind: type[Kind], command: str, scenarios: Sequence[Scenario], optio
             options["write"] = advised  # The program would write it into the current folder.
         # If the program can write the JSON to a file too, it prints the text that a terminal shows. Otherwise it prints the JSON.
         prints_text = process.writes_several_files()
-        has_gates = (command == "run" and "observed" not in options) or options.get("gate") or options.get("policy")
+        enforced = command == "run" and "observed" not in options and options.get("enforce") is not False and not options.get("no_enforce")
+        has_gates = enforced or options.get("gate") or options.get("policy")
         endings = [".json", *_KEPT[command], *([".xml"] if has_gates else [])] if prints_text else []
         files = [*asked, *([hdf5] if hdf5 and not own_hdf5 else []), *(folder / f"out{ending}" for ending in endings)]
         words = arguments.options({**options, "out": files}) + ([] if prints_text else ["--format=json"])

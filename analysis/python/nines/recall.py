@@ -26,11 +26,11 @@ class Stored:
         with temporary_folder() as folder:
             return self._call("report", folder, words)
 
-    def written(self, command: str, ending: str) -> bytes:
+    def written(self, command: str, ending: str, *words: str) -> bytes:
         """The file that `nines COMMAND RESULT -o FILE` writes."""
         with temporary_folder() as folder:
             file = folder / f"answer{ending}"
-            self._call(command, folder, [f"--out={file}"])
+            self._call(command, folder, [f"--out={file}", *words])
             return without_folder(file.read_bytes(), folder)
 
     def _call(self, command: str, folder: pathlib.Path, words: Sequence[str]) -> bytes:

@@ -285,8 +285,8 @@ class Run(Result, Mapping[str, Metric]):
 
     def _formats(self) -> dict[str, Callable[[], bytes]]:
         formats = super()._formats() | {".html": self._page}
-        if self._kept:  # The run is repeated. Writing JUnit with every run would warn of each scenario without expectations.
-            formats.setdefault(".xml", lambda: self._stored().written("run", ".xml"))
+        if self._kept:  # With enforce=False the run is repeated, because writing JUnit at once would warn of each scenario without expectations.
+            formats.setdefault(".xml", lambda: self._stored().written("run", ".xml", "--no-enforce"))
         return formats
 
     def _alarms(self) -> list[Alarm]:

@@ -165,8 +165,8 @@ Exit run_scenario(const Arguments& typed) {
   std::string text = format == Format::table ? report_text(report, arguments) : text_of(report, gates, format);
   if (format == Format::markdown) text = analysis::shortened(std::move(text), analysis::most_of_a_comment);
   const bool shows_gates = format == Format::junit || format == Format::github || writes(arguments, Format::junit);
-  if (shows_gates && verdict.requirements == 0 && !arguments.quiet)
-    log_warning("this scenario has no expectations, so no requirement is checked. Add them under 'expect:'");
+  if (shows_gates && std::ranges::none_of(gates, &analysis::Gate::counts) && !arguments.quiet)
+    log_warning("this scenario has no expectations, so nothing is checked. Add them under 'expect:'");
   Exit printed = format == Format::github ? print_annotations(text) : print(text);
   if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;
   report_broken(evaluation, arguments);

@@ -39,7 +39,7 @@ if can_be_nobody; then
   one_error
 fi
 unset GITHUB_STEP_SUMMARY
-expect 0 "nothing expected" "$NINES" run small.yaml --format junit
+expect 0 "nothing expected" "$NINES" run small.yaml --format junit --no-enforce
 says err "has no expectations"
 xml out
 
