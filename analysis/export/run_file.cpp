@@ -74,7 +74,7 @@ void write_typed_values(LabelledFile& file, const Metrics& metrics) {
     details.push_back(metric.detail);
     exact.push_back(metric.exact ? 1 : 0);
   }
-  file.variable(along({"metric"}, "origin", "simulated, calculated, approximated or combined", ""), origins);
+  file.variable(along({"metric"}, "origin", "simulated, calculated, approximated, combined or withheld", ""), origins);
   file.variable(along({"metric"}, "exact", "whether the value is computed and needs no interval", "", {"estimated", "exact"}), exact, Type::int8);
   file.variable(along({"metric"}, "binding_resource", "the resource that limits a throughput", ""), resources);
   file.variable(along({"metric"}, "binding_place", "the node or partition of this resource", ""), places);

@@ -123,7 +123,7 @@ void each_row_in(const SweepColumns& columns, const SweepStream::Receiver& to) {
     row.expectations = verdict_of(columns.verdicts[r]);
     for (const Series& one : columns.series) {
       Metric metric = metric_at(one, r, columns.texts);
-      if (metric.value || metric.low || metric.high) row.metrics.push_back(std::move(metric));
+      if (has_figure(metric) || is_withheld(metric)) row.metrics.push_back(std::move(metric));
     }
     recognize_clusters(row.metrics);
     if (const auto raised = alarms.find(columns.counted[r]); raised != alarms.end()) row.alarms = std::move(raised->second);

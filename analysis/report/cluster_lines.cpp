@@ -77,7 +77,7 @@ std::string availability_said(const Metric& up) {
   if (up.value) return percent_up(*up.value);
   if (up.low) return "at least " + percent_up(*up.low);
   if (up.high) return "at most " + percent_up(*up.high);
-  return "unknown: nothing fails in this model";
+  return is_withheld(up) ? "not known" : "unknown: nothing fails in this model";
 }
 
 std::string ranges_said(const Metric& down) {
@@ -119,7 +119,7 @@ AnswerLine availability_line(const ClusterFigures& figures) {
 
 AnswerLine requests_line(const ClusterFigures& figures) {
   const Metric* served = figures.find(named::requests_succeeded);
-  const bool is_known = served != nullptr && (served->value || served->low);
+  const bool is_known = served != nullptr && has_figure(*served);
   return {"Requests", is_known ? availability_said(*served) + " succeed at the first attempt" : ""};
 }
 

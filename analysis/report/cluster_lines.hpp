@@ -25,7 +25,11 @@ struct ClusterFigures {
   Subject::Cluster cluster{};
   PlaceWords places{};
 
-  const Metric* find(std::string_view name) const { return analysis::find(*metrics, prefix + std::string(name)); }
+  // Null for a withheld metric too, so that no sentence is built on it.
+  const Metric* find(std::string_view name) const {
+    const Metric* metric = analysis::find(*metrics, prefix + std::string(name));
+    return metric != nullptr && is_withheld(*metric) ? nullptr : metric;
+  }
   std::optional<double> value(std::string_view name) const {
     const Metric* metric = find(name);
     return metric == nullptr ? std::nullopt : metric->value;

@@ -86,6 +86,10 @@ std::string lacking_faults(const Report& report, const std::string& cluster) {
 
 void add_headline(Chapter& chapter, const Metric* nines, const Metric* all, const Metric* minutes, const std::vector<const Metric*>& others,
                   const std::string& lacking) {
+  if (all != nullptr && is_withheld(*all)) {
+    chapter.headline.push_back("availability " + all->detail);
+    return add_trade_offs(chapter, others);
+  }
   if (nines) {
     const Cells shown = cells(*nines);
     std::string line = shown.value + " nines";

@@ -55,15 +55,6 @@ constexpr NamedSubject unsupported_subjects[] = {{"arm", "Arm processors"},
                                                  {"backups", "these backup settings"},
                                                  {"hot_standby", "a hot standby"}};
 
-// The subject "heap_of_operate" is the subject "heap" for one component. Null if the subject has no name.
-const char* name_of_subject(Alarm::Kind kind, std::string_view subject) {
-  const auto name_in = [&](const auto& table) -> const char* {
-    const auto* found = std::ranges::find(table, subject.substr(0, subject.find("_of_")), &NamedSubject::first);
-    return found == std::end(table) ? nullptr : found->second;
-  };
-  return kind == Alarm::Kind::unsupported ? name_in(unsupported_subjects) : name_in(obstacle_subjects);
-}
-
 // Sweeps and older results store no subjects. Such an alarm is named by its own summary.
 std::vector<std::string> names_of_obstacle(const Alarm& alarm) {
   if (alarm.kind == Alarm::Kind::too_small) return {"the cluster is too small for its load"};
@@ -79,6 +70,15 @@ std::vector<std::string> names_of_obstacle(const Alarm& alarm) {
 }
 
 }  // namespace
+
+// The subject "heap_of_operate" is the subject "heap" for one component.
+const char* name_of_subject(Alarm::Kind kind, std::string_view subject) {
+  const auto name_in = [&](const auto& table) -> const char* {
+    const auto* found = std::ranges::find(table, subject.substr(0, subject.find("_of_")), &NamedSubject::first);
+    return found == std::end(table) ? nullptr : found->second;
+  };
+  return kind == Alarm::Kind::unsupported ? name_in(unsupported_subjects) : name_in(obstacle_subjects);
+}
 
 std::string obstacles_named(const DesignVerdict& verdict, std::size_t columns) {
   const bool is_only_unsupported = verdict.kind == DesignVerdict::Kind::unsupported;

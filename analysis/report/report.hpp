@@ -135,6 +135,8 @@ struct Report {
   std::vector<Alarm> raised{};        // The same alarms as values.
   // By cluster: the share of all requests that each failure mode fails. Empty unless years were simulated that have these sums.
   std::vector<std::map<std::string, double>> request_losses{};
+  // The metrics as they would be if the design had none of the problems in its alarms. Empty if these change no figure. No output shows them.
+  Metrics without_problems{};
 };
 
 enum class Color : std::uint8_t { off, on };

@@ -161,7 +161,7 @@ class Writer {
       const std::string& metric = score.row->metric;
       if (score.row->is_verdict()) score.words = verdict_words(verdict_, requirements, [](const Expectation& line) { return plain(line.text); });
       if (metric == named::uptime_all && !score.is_known && !subject_.nothing_fails && report_.provenance.replications == 0 &&
-          figures.find(named::quorum_fraction) == nullptr)
+          find(report_.metrics, figures.prefix + named::quorum_fraction) == nullptr)
         score.words = "not known yet: no replication has finished";
       if (detail == ScoreDetail::brief && score.is_known) reword_for_brief(figures, score);
       if (detail == ScoreDetail::brief || !score.is_known) continue;

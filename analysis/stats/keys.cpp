@@ -14,7 +14,7 @@ namespace {
 // Each list has the order of its enumeration.
 constexpr std::array alarm_keys{"too_small", "often_overloaded", "unstable", "unsupported", "methods_disagree", "interrupted", "broken",
                                 "unsolved",  "cannot_work",      "unpinned", "warning",     "self_defeating",   "conditional"};
-constexpr std::array origin_keys{"unknown", "simulated", "calculated", "approximated", "combined"};
+constexpr std::array origin_keys{"unknown", "simulated", "calculated", "approximated", "combined", "withheld"};
 constexpr std::array resource_keys{"partition_thread",  "cpu",     "flush",     "flush_rate",  "disk_bytes",   "network_bytes", "replication_window",
                                    "secondary_storage", "workers", "no_leader", "write_limit", "request_limit"};
 

@@ -92,8 +92,8 @@ std::span<const KnownMetric> known_metrics() {
        "The share of time in which a partition accepts commands, averaged over the partitions.", In::availability},
       {"uptime.any", "availability", uptime, higher, "some partition writable", "The share of time in which at least one partition accepts commands.", In::availability},
       {"requests.succeeded", "availability", uptime, higher, "commands that succeed",
-       "The share of the commands that succeed at their first attempt. Failures from overload are included only for the times in which a broker's "
-       "disk or CPU is slow.",
+       "The share of the commands that succeed at their first attempt. For a cluster that is too small for its load, it is only an upper "
+       "bound.",
        In::availability},
       {"requests.delayed", "availability", share, lower, "succeed after a wait",
        "The share of the commands that succeed, but wait for the end of an election, a pause or another disruption, or for a slow broker.", In::availability},

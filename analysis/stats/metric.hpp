@@ -40,6 +40,7 @@ enum class Origin : std::uint8_t {
   calculated,    // Solved, or computed by a formula.
   approximated,  // Solved for a simplified model. The limits, if there are any, allow for the difference.
   combined,      // A solved part plus a simulated one, such as quorum losses plus elections.
+  withheld,      // There is no figure, because the model leaves out a known problem of the design that makes it worse.
 };
 
 // The resource that limits a throughput.
@@ -88,6 +89,7 @@ inline Metric without_figure(std::string name, std::string unit, std::string why
   return {.name = std::move(name), .value = {}, .low = {}, .high = {}, .unit = std::move(unit), .method = std::move(why)};
 }
 inline bool has_figure(const Metric& metric) { return metric.value || metric.low || metric.high; }
+inline bool is_withheld(const Metric& metric) { return metric.origin == Origin::withheld; }
 
 using Metrics = std::vector<Metric>;
 

@@ -13,6 +13,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/effort.hpp"
 #include "scenarios/run/figures/parts.hpp"
+#include "scenarios/run/figures/withheld.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
@@ -49,6 +50,7 @@ Result<bool> fill_side(Contender& one, Scenario scenario, Request request, Outco
   one.provenance = report.provenance;
   one.side.metrics = report.metrics;
   add_expected_metrics(evaluation, one.side);
+  weigh_problems(evaluation.scenario(), evaluation.world(), report.raised, one.side.metrics);
   one.side.alarms = report.raised;
   one.side.knows_alarms = true;
   one.side.series = series.clusters();

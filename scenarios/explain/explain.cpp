@@ -20,6 +20,7 @@
 #include "scenarios/explain/remedy.hpp"
 #include "scenarios/explain/repair/search.hpp"
 #include "scenarios/explain/variants.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/people.hpp"
 #include "scenarios/run/figures/ranking_words.hpp"
@@ -152,10 +153,14 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
   // An unstable cluster needs other timers or disks first.
   const bool is_unstable =
       std::any_of(report.raised.begin(), report.raised.end(), [](const auto& alarm) { return alarm.kind == analysis::Alarm::Kind::unstable; });
+  // No change can be said to save downtime that is not known.
+  const bool lacks_downtime = std::ranges::any_of(
+      report.metrics, [](const analysis::Metric& metric) { return is_withheld(metric) && is_called(metric, analysis::named::downtime); });
+  const bool needs_repair = is_unstable || lacks_downtime;
   std::vector<std::vector<Improvement>> improvements;
   for (std::size_t c = 0; improve && c < clusters; ++c) {
-    if (!is_unstable) improvements.push_back(improve(c));
-    book.sheets.emplace_back(improvements_sheet(is_unstable ? std::vector<Improvement>{} : improvements.back())).key += sheet_suffix(world, c);
+    if (!needs_repair) improvements.push_back(improve(c));
+    book.sheets.emplace_back(improvements_sheet(needs_repair ? std::vector<Improvement>{} : improvements.back())).key += sheet_suffix(world, c);
   }
   for (std::size_t c = 0; c < improvements.size(); ++c) {
     std::vector<RankedPair> pairs;
@@ -164,13 +169,13 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
     if (!pairs.empty()) book.sheets.emplace_back(ranking_sheet(pairs)).key += sheet_suffix(world, c);
   }
   std::vector<std::optional<Protection>> protections;
-  for (std::size_t c = 0; protect && c < clusters; ++c)
+  for (std::size_t c = 0; protect && !lacks_downtime && c < clusters; ++c)
     if (const auto& found = protections.emplace_back(protect(c)))
       book.sheets.emplace_back(protection_sheet(*found, report.subject.clusters[c].site)).key += sheet_suffix(world, c);
   // After a stop, an empty list does not mean that nothing helps.
   while (!improvements.empty() && improvements.back().empty() && (evaluation.stop() != Stop::budget || !variants.outcome().is_whole()))
     improvements.pop_back();
-  const std::optional<Improvement> remedy = catalogs != nullptr && !is_unstable && !repaired ? remedy_of(variants, *catalogs) : std::nullopt;
+  const std::optional<Improvement> remedy = catalogs != nullptr && !needs_repair && !repaired ? remedy_of(variants, *catalogs) : std::nullopt;
   if (remedy) book.sheets.push_back(remedy_sheet(*remedy));
   if (repaired) book.sheets.push_back(repair_sheet(repaired->change));
   book.answer = explained(evaluation, improvements, protections, remedy, repaired);

@@ -23,6 +23,7 @@
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/run/figures/subject.hpp"
 #include "scenarios/run/figures/pod_alarms.hpp"
+#include "scenarios/run/figures/withheld.hpp"
 #include "scenarios/run/translate/support.hpp"
 #include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/run/translate/unrest.hpp"
@@ -158,6 +159,7 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   raise_disagreements(report);
   raise_unrest(scenario, world, report);
   for (Alarm& alarm : analysis::load_alarms(report)) raise_alarm(with_baseline_named(std::move(alarm), scenario), report);
+  weigh_problems(scenario, world, report);
 }
 
 void report_outcome(const Outcome& outcome, analysis::Report& report) {

@@ -27,6 +27,7 @@
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/figures/slow_figures.hpp"
+#include "scenarios/run/figures/withheld.hpp"
 #include "scenarios/run/solved_design.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "scenarios/run/uncertain_design.hpp"
@@ -66,9 +67,12 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   if (solvable) solvable = has_short_elections(question.world);
   const auto check_rest = requested == rare ? is_at_rest : is_at_rest_when_sampled;
   if (solvable) solvable = check_rest(question.world, question.provenance.seed);
+  if (solvable && analysis::needs_simulated_disks(question.world)) {
+    const std::string why = "exports often stop again before the previous backlog is cleared";
+    if (requested == automatic) return {simulate, why};
+    solvable = fail({}, why + ", which the analytical method cannot follow; use --method simulate");
+  }
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
-  if (solvable && analysis::needs_simulated_disks(question.world))
-    return {simulate, "exports often stop again before the previous backlog is cleared"};
   if (solvable && analysis::has_only_bounded_quorum(question.world))
     return {simulate, "the analytical method gives only bounds for most quorum losses of this design"};
   if (solvable) return {exact, "the analytical method covers every mechanism of this design"};
@@ -76,15 +80,6 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
     if (omitted.how == analysis::Omitted::How::needs_simulation) return {simulate, omitted.why};
   if (!has_short_elections(question.world)) return {simulate, "elections take too long for the analytical method"};
   return {simulate, "this cluster does not settle between faults"};
-}
-
-bool empties_in_turn(const failure::Mode& mode) { return mode.rollout && traits(mode.effect).ends_holder; }
-
-// The solvers cannot follow an update that empties the brokers. If one was asked for, it takes the stops for independent, and an alarm says so.
-void leave_out_order_of_updates(Request::Method method, world::Options& world) {
-  if (method != Request::Method::exact && method != Request::Method::rare) return;
-  for (failure::Mode& mode : world.modes)
-    if (empties_in_turn(mode)) mode.rollout.reset();
 }
 
 Request::Method method_for(const Scenario& scenario, const Request& request) {
@@ -158,7 +153,7 @@ class Evaluation::State {
 
   const analysis::Metrics& availability() {
     return once(availability_, [&] {
-      analysis::Metrics metrics = is_solved() ? design().solved().report.metrics : report().metrics;
+      analysis::Metrics metrics = is_solved() ? design().solved().report.metrics : metrics_without_problems(report());
       if (is_solved() && slows_brokers(question.world)) shared->load(question)->put_slow_requests(metrics);
       std::erase_if(metrics, [](const auto& metric) { return part_of(metric) != Part::availability || analysis::is_expected_cost(metric.name); });
       set_origins(metrics, analysis::Origin::combined);
@@ -178,7 +173,7 @@ class Evaluation::State {
       if (std::none_of(names.begin(), names.end(), is_missing)) return metrics;
     }
     if (!is_solved()) {
-      analysis::Metrics metrics = report().metrics;
+      analysis::Metrics metrics = metrics_without_problems(report());
       for (const analysis::Metric& metric : named_recoveries(question.world, names)) add_metric(metric, metrics);
       return metrics;
     }
@@ -202,7 +197,7 @@ class Evaluation::State {
   }
 
   std::shared_ptr<const UncertainDesign> uncertain(std::size_t cluster) {
-    if (!is_solved()) return UncertainDesign::of(question.world, cluster, report().metrics);
+    if (!is_solved()) return UncertainDesign::of(question.world, cluster, metrics_without_problems(report()));
     const std::vector<analysis::GapSum>& gaps = design().solved().gaps;
     return gaps.empty() ? nullptr : UncertainDesign::of(question.world, cluster, availability(), gaps_by_mode(gaps[cluster], question.world));
   }
@@ -262,7 +257,7 @@ class Evaluation::State {
       asked.replications = looks.replications();
       Answer early = answer(asked);
       const bool is_whole = early.stop == Stop::budget && early.broken.empty();
-      if (is_whole && looks.go_on(asked.scenario->expect, early.report.metrics)) continue;
+      if (is_whole && looks.go_on(asked.scenario->expect, metrics_without_problems(early.report))) continue;
       has_fewer_years_ = true;
       if (!also) return early;
       break;
@@ -305,13 +300,6 @@ class Evaluation::State {
       report.metrics = calculated({analysis::named::throughput_healthy});
     }
     conclude_report(*question.scenario, question.world, costs(), report, disasters);
-    const auto raise_unsolved = [&](const Wording& why) {
-      raise_alarm(worded_alarm(analysis::Alarm::Kind::unsolved, {}, why + as_hint(" Use --method simulate.")), report);
-    };
-    if (is_solved() && analysis::needs_simulated_disks(question.world))
-      raise_unsolved("Exports often stop again before the previous backlog is cleared, so this method understates the time with full disks.");
-    if (std::ranges::any_of(question.scenario->faults, empties_in_turn) && std::ranges::none_of(question.world.modes, empties_in_turn))
-      raise_unsolved("Each rolling update wipes the pods one after the other, and may lose all data." + as_detail(" This method leaves that out."));
     report_outcome(outcome, report);
     report.subject.asked_level = question.level;
     report.subject.nothing_fails = is_solved() && question.world.modes.empty();
@@ -447,7 +435,6 @@ Evaluation Evaluator::evaluate(Scenario scenario, const Request& request) const 
 }
 
 Evaluation Evaluator::evaluate(Question question, Request::Method method, Request::Effort effort) const {
-  leave_out_order_of_updates(method, question.world);
   return Evaluation(std::make_shared<Evaluation::State>(std::move(question), method, effort, shared_));
 }
 

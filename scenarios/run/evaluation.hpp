@@ -53,6 +53,7 @@ struct Request {
 };
 const char* word(Request::Method method);  // As in --method.
 
+// Only report() accounts for the problems in the alarms. The other figures are those of a design without them, for searches that judge its layout.
 // Copies share what is computed. Only one thread at a time may use an evaluation and its copies.
 class Evaluation {
  public:

@@ -213,6 +213,7 @@ analysis::Report Tally::look(const Known& known) const {
   set_origins(report.metrics, analysis::Origin::simulated);
   put_assumed_shares(known.world, report.metrics);
   put_usual_recoveries(known.world, report.metrics);
+  add_standby_losses(known.world, report.metrics);
   for (const analysis::Metrics* calculated : {&known.data_losses, &known.recoveries}) reconcile(*calculated, summary_.totals().years, report);
   for (const analysis::Metric& metric : known.layouts) add_metric(metric, report.metrics);
   if (!report.metrics.empty()) add_metrics(known.impacts, report.metrics);

@@ -21,7 +21,7 @@ void reject_groups(const Cluster& cluster, const Product& product, std::vector<R
   const std::string scope = product.words.scope.empty() ? "" : ". The profile covers " + product.words.scope;
   all.push_back({"groups",
                  {"partitions"},
-                 fmt::format("{} has one Raft group, not {}, so these figures describe no real cluster", product.words.name, cluster.partitions) +
+                 fmt::format("{} has one Raft group, not {}", product.words.name, cluster.partitions) +
                      as_detail(scope) + as_hint(". Write 'partitions: 1'")});
 }
 
@@ -40,7 +40,7 @@ void reject_members(const Cluster& cluster, const Product& product, std::vector<
   if (const int most = product.members.most_learners; cluster.learners > most)
     all.push_back({"learners",
                    {"learners"},
-                   most == 0 ? fmt::format("{} has no {}s without a vote, so these figures describe no real cluster", words.name, words.broker)
+                   most == 0 ? fmt::format("{} has no {}s without a vote", words.name, words.broker)
                              : fmt::format("this release of {} allows at most {} without a vote, not {}", words.name,
                                            most == 1 ? "one " + words.broker : fmt::format("{} {}s", most, words.broker), cluster.learners)});
   if (cluster.witnesses > 0 && !product.members.has_witnesses)
@@ -62,7 +62,7 @@ bool adds_members(const Scenario& scenario, std::size_t cluster) {
 void reject_producers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
   if (!product.has_topics()) return;
   if (product.client_way != clients::Way::leader)
-    all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader, so these figures describe no real cluster"});
+    all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader"});
   const Duration attempt = client_rules_of(cluster).keep_alive.most;
   const bool has_that_rule = !product.client.library || product.client.library->option("request.timeout.ms") != nullptr;
   if (const Duration timeout = cluster.profile.client_timeout; has_that_rule && attempt > timeout)
@@ -78,8 +78,7 @@ void reject_minimum(const Cluster& cluster, const Product& product, std::vector<
                    {"inSync.minReplicas", "topics"},
                    fmt::format("This release of {} refuses every write with acks=all to {}, because min.insync.replicas exceeds the replication "
                                "factor of {}",
-                               product.words.name, topic->name.empty() ? "new topics" : topic_said(*topic), topic->replication) +
-                       as_detail(". The figures leave that out")});
+                               product.words.name, topic->name.empty() ? "new topics" : topic_said(*topic), topic->replication)});
 }
 
 void reject_timers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {

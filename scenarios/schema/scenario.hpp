@@ -326,6 +326,7 @@ struct Operations {
   int budgets = 1;                  // The disruption budgets that add up to `max_unavailable`, one for each region or zone.
   failure::Shift business_hours{};  // When failed requests cost money.
   bool has_maintenance_window{};    // Planned work costs no money.
+  int spare_nodes{};                // These run in each zone of the brokers, to take the pods of a dead node.
 };
 
 // Bytes a second that a load writes to the logs of a cluster, without counting replicas.

@@ -27,7 +27,7 @@ class Metric:
     band_high: float | None
     exact: bool
     method: str
-    origin: str = ""  # "simulated", "calculated", "approximated" or "combined"; empty in older files.
+    origin: str = ""  # "simulated", "calculated", "approximated", "combined" or "withheld"; empty in older files.
     detail: str = ""
     binding: str = ""  # For a throughput: the resource that limits it.
 

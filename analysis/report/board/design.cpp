@@ -19,7 +19,7 @@ constexpr std::array usual_metrics{
     named::requests_succeeded, named::quorum_per_year,    named::quorum_infrastructure,
     named::quorum_systemic,    named::throughput_healthy, named::latency_p99,
     named::tolerated,          named::survives_zone,      named::data_loss,
-    named::uptime_mean};
+    named::uptime_mean,        named::rto,                named::rpo};
 
 void keep_metric(const ScoredDesign& scored, const std::string& name, std::string_view cluster,
                  Design& design) {

@@ -75,6 +75,13 @@ std::string slow_latency_said(const ClusterFigures& figures) {
   return ", " + figure_text(*slow, figures.cluster) + figures.cluster.words.say(" while a {broker} is slow (") + slow->detail + ')';
 }
 
+void put_withheld(const Metric& metric, Score& score) {
+  score.text = "not known";
+  score.words = metric.detail;
+  score.cluster = MetricName(metric).cluster();
+  score.mark = Mark::bad;
+}
+
 class Scorer {
  public:
   explicit Scorer(const ScoredDesign& design)
@@ -152,6 +159,7 @@ class Scorer {
     const ClusterFigures figures{design_.metrics, in_cluster(cluster, ""), cluster_called(cluster), design_.places};
     if (row.words != nullptr) score.words = row.words(figures, subject_);
     if (metric == nullptr) return;
+    if (is_withheld(*metric)) return put_withheld(*metric, score);
     if (row.metric == named::uptime_all) score.wording = availability_line(figures).parts();
     score.text = figure_text(*metric, figures.cluster);
     if (row.metric == named::data_loss && metric->value && metric->high && !metric->detail.empty())
@@ -183,6 +191,8 @@ class Scorer {
 
   void put_loss(const ScoreRow::Loss& names, Score& score) const {
     if (!names.verb.empty()) score.title += ' ' + std::string(names.verb);
+    if (const Metric* time = metric_of(*score.row, *design_.metrics, design_.cluster); time != nullptr && is_withheld(*time))
+      return put_withheld(*time, score);
     score.loss = outcome_of(*score.row, *design_.metrics, design_.cluster);
     if (!score.loss && names.kind == LossKind::link && cluster_called(design_.cluster).zones == 1)
       score.text = std::string("none: it has one ") + design_.places.zone;
@@ -260,6 +270,8 @@ const Metric* worst_of(const Metrics& metrics, std::string_view name) {
     const KnownMetric* known = known_metric(name);
     const double sign = known != nullptr && known->better == Better::higher ? -1 : 1;
     const auto badness = [&](const Metric& one) {
+      if (is_withheld(one)) return without_end;
+      if (!one.value && !one.low && one.high && sign < 0) return sign * *one.high;
       return one.value ? sign * *one.value : is_unbounded(one) && (one.low || name.starts_with("latency.")) ? without_end : -without_end;
     };
     if (worst == nullptr || badness(metric) > badness(*worst)) worst = &metric;

@@ -132,17 +132,30 @@ ByRegion moved_to(const std::string& region, ByRegion counts) {
   return {{region, sum}};
 }
 
-// `owner` is "pool" or "the standby of pool". `elsewhere` replaces the regions of the pool, unless it is empty.
-void add_machines(Draft& draft, const NodePool& pool, const char* owner, const std::string& elsewhere = {}) {
-  const BilledPlaces what = places_in_pool("node", owner, pool);
+void add_machines(Draft& draft, const NodePool& pool, const BilledPlaces& what, const ByRegion& counts) {
   if (pool.type.empty() && !pool.month)
     return cost::add(draft.priced.bill, cost::Gap{Category::compute, fmt::format("the nodes of {}, which names no machine type", what.owner)});
   const std::string path = "topology.nodePools." + pool.name + ".type";
-  for (const auto& [region, count] : moved_to(elsewhere, nodes_of(draft, pool))) {
+  for (const auto& [region, count] : counts) {
     if (pool.month)
       put_own_price(draft, path, what, pool.type, region, count, *pool.month);
     else
       rent(draft, path, what, pool.type, region, count, purchase_of(draft.costs, pool));
+  }
+}
+
+// The spare nodes of a zone are like those of the first pool that has brokers there.
+void add_spare_nodes(Draft& draft) {
+  const int each = draft.scenario.operations ? draft.scenario.operations->spare_nodes : 0;
+  if (each == 0) return;
+  std::set<ZoneId> zones;
+  for (const NodePool& pool : draft.scenario.topology.pools) {
+    std::map<std::string, std::int64_t> counts;
+    for (const auto& broker : draft.world.brokers) {
+      const topology::Node& node = draft.world.topology.nodes[broker.node.index()];
+      if (node.pool == pool.name && zones.insert(node.zone).second) counts[draft.region_of(broker.node)] += each;
+    }
+    if (!counts.empty()) add_machines(draft, pool, places_in_pool("node", "the spares of pool", pool), in_order(draft, counts));
   }
 }
 
@@ -194,6 +207,7 @@ void store(Draft& draft, const std::string& path, const BilledPlaces& places, co
     above(speed.bytes_per_s / 1e6, row->mbps_included, row->per_mbps_month, "MB/s", "MB/s-month");
 }
 
+// `owner` is "pool" or "the standby of pool". `elsewhere` replaces the regions of the pool, unless it is empty.
 // On Kubernetes and ECS, each broker has its own volume. On other platforms, and in pools without brokers, each machine has a disk.
 void add_disks(Draft& draft, const NodePool& pool, const char* owner, const std::string& elsewhere = {}) {
   const ByRegion brokers = brokers_of(draft, pool);
@@ -220,7 +234,8 @@ bool serves(const Draft& draft, const NodePool& pool) {
 }  // namespace
 
 void add_pools_and_storage(Draft& draft) {
-  for (const NodePool& pool : draft.scenario.topology.pools) add_machines(draft, pool, "pool");
+  for (const NodePool& pool : draft.scenario.topology.pools) add_machines(draft, pool, places_in_pool("node", "pool", pool), nodes_of(draft, pool));
+  add_spare_nodes(draft);
   for (const NodePool& pool : draft.scenario.topology.pools) add_disks(draft, pool, "pool");
   for (const std::string& region : draft.regions()) add_secondary_storage(draft, region, {"node", "secondary storage"});
 }
@@ -264,7 +279,7 @@ void add_standby_machines(Draft& draft) {
   const std::string there = priced_recovery_region(draft);
   for (const NodePool& pool : draft.scenario.topology.pools) {
     if (!serves(draft, pool)) continue;
-    add_machines(draft, pool, "the standby of pool", there);
+    add_machines(draft, pool, places_in_pool("node", "the standby of pool", pool), moved_to(there, nodes_of(draft, pool)));
     add_disks(draft, pool, "the standby of pool", there);
   }
   add_secondary_storage(draft, there.empty() ? draft.regions().front() : there, {"node", "the standby of secondary storage"});

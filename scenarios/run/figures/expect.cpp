@@ -34,6 +34,7 @@ std::string figure_said(const analysis::Metric& metric) {
 }
 
 analysis::Expectation judge_one(const Expectation& expected, const analysis::Metric& metric) {
+  if (is_withheld(metric)) return {.text = expected.text, .verdict = Verdict::failed, .because = metric.name + " is " + metric.detail};
   analysis::Metric judged = metric;
   if (is_closed_form(metric)) {
     judged.exact = true;
@@ -50,14 +51,13 @@ analysis::Expectation judge_one(const Expectation& expected, const analysis::Met
                      (judgement.verdict == Verdict::undecided ? ", so it may be on either side of the limit" : "")};
 }
 
-// A line without a cluster is about all of them.
-bool is_about(const Expectation& line, const analysis::Metric& metric) {
-  return metric.name == line.metric || (line.cluster.empty() && is_called(metric, line.metric));
-}
-
 int severity(Verdict verdict) { return verdict == Verdict::failed ? 2 : verdict == Verdict::undecided ? 1 : 0; }
 
 }  // namespace
+
+bool is_about(const Expectation& line, const analysis::Metric& metric) {
+  return metric.name == line.metric || (line.cluster.empty() && is_called(metric, line.metric));
+}
 
 bool is_closed_form(const analysis::Metric& metric) {
   if (!metric.value || metric.exact || metric.bound() != analysis::Bound::none) return false;

@@ -10,6 +10,9 @@
 
 namespace nines::scenarios {
 
+// A line without a cluster is about the metrics of all clusters.
+bool is_about(const Expectation& line, const analysis::Metric& metric);
+
 // Whether the metric comes from a closed form. More replications do not narrow its interval, so its value is compared directly.
 bool is_closed_form(const analysis::Metric& metric);
 

@@ -151,7 +151,7 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
     add("rto.backup.p95", time->p95, how);
   }
   if (const double every_s = seconds(restore.every); restore.has_backups)
-    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s}, "set in the scenario"));
+    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s}, "set in the scenario, and at least the duration of a backup"));
   const world::LostWork lost = world::lost_work(restore, world::restore_from(world, restore, failure::Scope::node));
   add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "the loss can happen at any time between two backups");
   add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "the loss happens just before a backup is complete");
@@ -191,6 +191,19 @@ double failovers_per_s(const world::Options& world, std::size_t cluster) {
   double per_s = 0;
   for (const failure::Mode& mode : world.modes)
     for (const world::Consequence& hit : consequences.of(mode)) per_s += hit.given_up() ? hit.per_s : 0;
+  return per_s;
+}
+
+// How often operators move to a hot standby because of an outage, which leaves the latest writes behind.
+double moves_per_s(const world::Options& world, std::size_t cluster) {
+  const world::BackupRestore* restore = world::restore_of(world, cluster);
+  if (restore == nullptr || !restore->standby || restore->standby->behind <= Duration{0}) return 0;
+  const world::Consequences consequences(world, cluster);
+  double per_s = 0;
+  for (const failure::Mode& mode : world.modes) {
+    if (traits(mode.effect).damages_disks() || std::ranges::count(restore->standby->bridges, mode.name) == 0) continue;
+    for (const world::Consequence& hit : consequences.of(mode)) per_s += hit.loses_quorum() ? hit.per_s : 0;
+  }
   return per_s;
 }
 
@@ -237,7 +250,9 @@ std::optional<analysis::Metric> loss_rate_metric(const std::string& prefix, cons
   if (flushes_late && (world::has_script(world) || world.trace != nullptr)) return std::nullopt;
   const bool failover_loses = world::failover_of(world, cluster) != nullptr && world::removal_may_lose(world, cluster);
   if (failover_loses && (world::has_script(world) || world.trace != nullptr)) return std::nullopt;
-  if (loss.modes.empty() && !flushes_late) return std::nullopt;
+  const double moves = moves_per_s(world, cluster);
+  if (loss.modes.empty() && !flushes_late && moves <= 0) return std::nullopt;
+  for (double* per_s : {&loss.lost.per_s, &loss.low_per_s, &loss.high_per_s}) *per_s += moves;
   if (flushes_late) add_power_losses(world, cluster, loss);
   // A failover loses writes only if the remaining replicas were behind, which cannot be calculated.
   const double failovers = failover_loses ? failovers_per_s(world, cluster) : 0;
@@ -249,6 +264,7 @@ std::optional<analysis::Metric> loss_rate_metric(const std::string& prefix, cons
   const bool is_sharp = loss.is_sharp();
   std::string event = world::restore_of(world, cluster) != nullptr && !forces ? "most disks are empty, so operators restore a backup" : "no replica keeps the data";
   if (flushes_late) event += ", or machines lose what they have not flushed";
+  if (moves > 0) event += ", or operators move to the standby";
   if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
   return analysis::Metric{.name = prefix + analysis::named::data_loss,
                           .value = loss.lost.per_s * seconds(year),
@@ -349,6 +365,19 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
   }
   for (analysis::Metric& metric : simulated)
     if (const analysis::Metric* calculated = analysis::find(usual, metric.name)) metric = *calculated;
+}
+
+void add_standby_losses(const world::Options& world, analysis::Metrics& simulated) {
+  for (const world::BackupRestore& restore : world.restores) {
+    const double moves = moves_per_s(world, restore.cluster) * seconds(year);
+    const auto counted = std::ranges::find(simulated, metric_prefix(world, restore.cluster) + analysis::named::data_loss, &analysis::Metric::name);
+    if (moves <= 0 || counted == simulated.end()) continue;
+    counted->value = counted->value.value_or(0) + moves;
+    counted->low = counted->low.value_or(0) + moves;
+    if (counted->high) *counted->high += moves;
+    counted->origin = analysis::Origin::combined;
+    counted->method += "; the moves to the standby are calculated";
+  }
 }
 
 LostDataMetrics lost_data_metrics(const std::string& prefix, const world::Options& world, std::size_t cluster) {

@@ -16,10 +16,12 @@
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/translate/kafka/other_splits.hpp"
 #include "scenarios/run/translate/pods.hpp"
+#include "scenarios/run/translate/standby.hpp"
 #include "scenarios/run/translate/start_obstacles.hpp"
 #include "scenarios/run/translate/thresholds.hpp"
 #include "scenarios/run/translate/unread_alarms.hpp"
 #include "scenarios/schema/backup.hpp"
+#include "scenarios/schema/client_rules.hpp"
 #include "scenarios/schema/data_lifetime.hpp"
 #include "scenarios/schema/product_rules.hpp"
 #include "scenarios/schema/kafka/topics.hpp"
@@ -29,8 +31,6 @@ namespace nines::scenarios {
 namespace {
 
 using analysis::size_said;
-
-constexpr const char* left_out = "The uptime does not account for this";
 
 bool has_own_retentions(const Cluster& cluster) {
   return std::ranges::any_of(topics_of(cluster), [&](const Topic& topic) { return retained(cluster, topic) != cluster.footprint.retention; });
@@ -62,11 +62,11 @@ std::optional<Wording> too_small_disk(const Scenario& scenario, const world::Opt
   if (room > 0) {
     const auto [reason, remedy] = reason_for_log(scenario, cluster);
     return fmt::format("{} {}.", reason, needs) +
-           as_detail(fmt::format(" At this load, the disk is full after {}. {}.", analysis::time_said(disk.time_to_hold_s(room)), left_out) + remedy);
+           as_detail(fmt::format(" At this load, the disk is full after {}.", analysis::time_said(disk.time_to_hold_s(room))) + remedy);
   }
   const std::string what =
       disk.state > 0 ? fmt::format("The state of {}", analysis::number_of(static_cast<std::size_t>(disk.replicas), "replica", "replicas")) : "A broker";
-  return fmt::format("{} {}.", what, needs) + as_detail(fmt::format(" It rejects all commands. {}. Use larger disks.", left_out));
+  return fmt::format("{} {}.", what, needs) + as_detail(" It rejects all commands. Use larger disks.");
 }
 
 std::optional<Wording> too_frequent_backups(const Scenario& scenario, const world::Options& /*world*/, std::size_t index) {
@@ -74,18 +74,14 @@ std::optional<Wording> too_frequent_backups(const Scenario& scenario, const worl
   if (!scenario.operations || !scenario.operations->backup) return std::nullopt;
   const Duration every = scenario.operations->backup->every, takes = backup_time(scenario, cluster);
   if (takes <= every) return std::nullopt;
-  return fmt::format("A backup takes {}, but one is due every {}. A failure can therefore lose more data than the RPO shown.",
+  return fmt::format("A backup takes {}, but one is due every {}. Each backup therefore waits for the previous one.",
                      analysis::time_said(seconds(takes)), analysis::exact_time_said(seconds(every))) +
          as_hint(" Raise operations.backup.every.");
 }
 
 std::optional<Wording> recovery_in_place(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
-  if (!scenario.operations || scenario.operations->recovery_region.empty()) return std::nullopt;
-  const std::string& name = scenario.operations->recovery_region;
-  for (const auto& replicas : world.clusters[cluster].partitions)
-    for (const world::Replica& replica : replicas)
-      if (world.topology.regions[world::region_of(world, replica.broker).index()].name != name) return std::nullopt;
-  return fmt::format("The cluster itself runs in {}, so backups and a standby there are lost with it. {}.", name, left_out) +
+  if (!scenario.operations || !recovers_in_place(scenario, world, cluster)) return std::nullopt;
+  return fmt::format("The cluster itself runs in {}, so backups and a standby there are lost with it.", scenario.operations->recovery_region) +
          as_hint(" Set operations.recoveryRegion to another region.");
 }
 
@@ -93,9 +89,8 @@ std::optional<Wording> disks_in_memory(const Scenario& scenario, const world::Op
   const Cluster& cluster = scenario.clusters[index];
   for (const NodePool& pool : scenario.topology.pools)
     if (pool.disk.type == "memory" && std::find(cluster.pools.begin(), cluster.pools.end(), pool.name) != cluster.pools.end())
-      return fmt::format("The brokers of pool {} keep their data in memory and lose all of it whenever a machine stops or loses power{}.",
-                         analysis::plain(pool.name),
-                         DataLifetime(scenario).is_in_memory() ? "" : ". The figures do not account for this, because other brokers have disks") +
+      return fmt::format("The brokers of pool {} keep their data in memory and lose all of it whenever a machine stops or loses power.",
+                         analysis::plain(pool.name)) +
              as_detail(" Use disks.");
   return std::nullopt;
 }
@@ -120,8 +115,8 @@ std::optional<Wording> exceeded_quota(const Scenario& scenario, const world::Opt
   const Cluster& cluster = scenario.clusters[index];
   const std::int64_t quota = cluster.footprint.quota;
   if (quota <= 0 || cluster.is_state_assumed || cluster.state_bytes <= quota) return std::nullopt;
-  return fmt::format("The state of {} exceeds the quota of {}, so {} accepts no writes. {}.", size_said(static_cast<double>(cluster.state_bytes)),
-                     size_said(static_cast<double>(quota)), cluster.profile_name, left_out) +
+  return fmt::format("The state of {} exceeds the quota of {}, so {} accepts no writes.", size_said(static_cast<double>(cluster.state_bytes)),
+                     size_said(static_cast<double>(quota)), cluster.profile_name) +
          as_hint(" Raise footprint.quota, both in the scenario and in the product.");
 }
 
@@ -131,8 +126,8 @@ std::optional<Wording> too_large_write(const Scenario& scenario, const world::Op
   const std::int64_t size = cluster.load.kind == Load::Kind::process_instances ? cluster.load.payload_bytes : cluster.load.bytes;
   if (most <= 0 || size <= most) return std::nullopt;
   const std::string& name = product_of(cluster).words.name;
-  return fmt::format("{} accepts at most {} in one write, so it rejects these writes of {}. {}.", name.empty() ? cluster.profile_name : name,
-                     size_said(static_cast<double>(most)), size_said(static_cast<double>(size)), left_out) +
+  return fmt::format("{} accepts at most {} in one write, so it rejects these writes of {}.", name.empty() ? cluster.profile_name : name,
+                     size_said(static_cast<double>(most)), size_said(static_cast<double>(size))) +
          as_detail(" Use smaller writes" + as_hint(", or raise footprint.maxWrite, both in the scenario and in the product") + ".");
 }
 
@@ -152,8 +147,7 @@ std::optional<Wording> too_little_memory(const Scenario& scenario, const world::
   const auto sentence = [&](const std::string& where, double needed, std::int64_t there) {
     return fmt::format("The replicas on {} reserve {} of memory, but it has only {}.", analysis::plain(where), size_said(needed),
                        size_said(static_cast<double>(there))) +
-           as_detail(fmt::format(" Brokers can run out of memory. {}. Use more memory or brokers", left_out) +
-                     as_hint(", or lower footprint.memoryPerReplica") + ".");
+           as_detail(" Brokers can run out of memory. Use more memory or brokers" + as_hint(", or lower footprint.memoryPerReplica") + ".");
   };
   for (const auto& [id, needed] : of_broker) {
     const world::Broker& broker = world.brokers[id.index()];
@@ -213,6 +207,7 @@ std::optional<Wording> never_caught_up(const Scenario& scenario, const world::Op
 // A rule has one of the two checks.
 struct ObstacleRule {
   const char* subject = nullptr;  // Result files store the subjects, so they must not be renamed.
+  Harm harm = Harm::service;
   Breaches (*of_scenario)(const Scenario&, std::size_t) = nullptr;
   std::optional<Wording> (*of_world)(const Scenario&, const world::Options&, std::size_t) = nullptr;
   // Only for rules that a load, a state or a distance can decide: see DesignFault. {log} is the log that the disks keep.
@@ -222,40 +217,40 @@ struct ObstacleRule {
 // All rules, each with its source. guide/how/resources.md lists them for users.
 constexpr ObstacleRule obstacle_rules[] = {
     // Kubernetes, ValidateResourceRequirements in pkg/apis/core/validation: a request must not exceed its limit.
-    {"cpu_request", cpu_above_limit},
-    {"memory_request", memory_above_limit},
+    {"cpu_request", Harm::service, cpu_above_limit},
+    {"memory_request", Harm::service, memory_above_limit},
     // Kubernetes, "Resource Management for Pods and Containers": the kernel kills a container at its memory limit.
-    {"heap", heap_above_limit},
+    {"heap", Harm::outages, heap_above_limit},
     // Kubernetes, "Specifying a Disruption Budget for your Application": do not reduce the instances below the quorum.
-    {"disruption_budget", budget_beyond_quorum},
+    {"disruption_budget", Harm::outages, budget_beyond_quorum},
     // Camunda 8.8, "Supported environments": volumes must be SSDs. A profile with `hardDisks` gets only a warning.
-    {"hard_disks", log_on_hard_disks},
+    {"hard_disks", Harm::outages, log_on_hard_disks},
     // Camunda 8.6, "Zeebe deployment": NFS can corrupt data. Camunda 8.8 supports EFS, and other NFS under conditions that files do not show.
-    {"network_file_system", log_on_network_file_system},
+    {"network_file_system", Harm::outages_and_data, log_on_network_file_system},
     // The catalogue of disks has the sources.
-    {"largest_disk", nullptr, unsold_disks},
+    {"largest_disk", Harm::service, nullptr, unsold_disks},
     // Kubernetes, "Volumes": an emptyDir is deleted with its pod.
-    {"storage_volumes", storage_without_volumes},
+    {"storage_volumes", Harm::features, storage_without_volumes},
     // The profile's `footprint`, which cites each value.
-    {"disk", nullptr, too_small_disk, "The disks hold {log}"},
+    {"disk", Harm::service, nullptr, too_small_disk, "The disks hold {log}"},
     // The sources in schema/history.cpp.
-    {"history", history_beyond_disks, nullptr, "The secondary storage holds the history"},
+    {"history", Harm::service, history_beyond_disks, nullptr, "The secondary storage holds the history"},
     // These three follow from the scenario's own values.
-    {"backup_interval", nullptr, too_frequent_backups, "A backup ends before the next one is due"},
-    {"recovery_region", nullptr, recovery_in_place},
-    {"disks_in_memory", nullptr, disks_in_memory},
+    {"backup_interval", Harm::computed, nullptr, too_frequent_backups, "A backup ends before the next one is due"},
+    {"recovery_region", Harm::computed, nullptr, recovery_in_place},
+    {"disks_in_memory", Harm::outages_and_data, nullptr, disks_in_memory},
     // The profile's `footprint`.
-    {"quota", nullptr, exceeded_quota},
-    {"write_size", nullptr, too_large_write, "The product accepts writes"},
-    {"memory", nullptr, too_little_memory},
+    {"quota", Harm::service, nullptr, exceeded_quota},
+    {"write_size", Harm::service, nullptr, too_large_write, "The product accepts writes"},
+    {"memory", Harm::outages, nullptr, too_little_memory},
     // The sources in pods.cpp.
-    {"pods", nullptr, unplaced_pod},
+    {"pods", Harm::service, nullptr, unplaced_pod},
     // The profile's `start`, and the scenario's own values.
-    {"probe", nullptr, killed_at_start, "The probe allows enough time for a start"},
-    {"catch_up", nullptr, never_caught_up, "A follower that falls behind catches up"},
-    {"updates", nullptr, endless_updates},
+    {"probe", Harm::service, nullptr, killed_at_start, "The probe allows enough time for a start"},
+    {"catch_up", Harm::service, nullptr, never_caught_up, "A follower that falls behind catches up"},
+    {"updates", Harm::computed, nullptr, endless_updates},
     // Erlang's loss formula.
-    {"requests", nullptr, too_few_requests, "The fixed request limit is high enough"}};
+    {"requests", Harm::rejections, nullptr, too_few_requests, "The fixed request limit is high enough"}};
 
 // " See values.yaml:12." Empty if no file has these keys, and in sweeps, which keep no places.
 std::string lines_said(const Scenario& scenario, const Breach& breach) {
@@ -339,6 +334,19 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
     for (analysis::Alarm& alarm : obstacles_of(scenario, world, c)) alarms.push_back(std::move(alarm));
   return alarms;
+}
+
+Harm harm_of(std::string_view subject, const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  constexpr std::string_view of = "_of_";
+  const std::size_t end = subject.find(of);
+  const auto* rule = std::ranges::find(obstacle_rules, subject.substr(0, end), &ObstacleRule::subject);
+  if (rule == std::end(obstacle_rules)) return Harm::service;  // The product rejects the settings.
+  if (rule->of_world == disks_in_memory && DataLifetime(scenario).is_in_memory()) return Harm::computed;
+  const std::string component = rule->of_world == unplaced_pod  ? unplaced_component(scenario, world, cluster)
+                                : end == std::string_view::npos ? ""
+                                                                : std::string(subject.substr(end + of.size()));
+  // Requests pass the gateways, and the brokers' disks fill up without the secondary storage.
+  return component.empty() || component == gateway_name || component == "secondaryStorage" ? rule->harm : Harm::features;
 }
 
 }  // namespace nines::scenarios

@@ -1,9 +1,11 @@
-// Finds designs that cannot work as they are described, such as a state that is larger than its disk. Their files stay valid and still run, but the
-// figures leave the obstacle out, so it is the first line of every answer.
+// Finds designs that cannot work as they are described, such as a state that is larger than its disk. Their files stay valid and still run.
+// The obstacle is the first line of every answer, and the figures that it affects either include it or are withheld.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "analysis/stats/detail/alarm.hpp"
@@ -21,5 +23,18 @@ Breaches breaches_of(const Scenario& scenario, std::size_t cluster);
 // The obstacles of one cluster or of all, as alarms. Those that an assumed value decides are only conditional.
 std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world::Options& world);
+
+// The figures that an obstacle makes worse in a way that the model cannot compute.
+enum class Harm : std::uint8_t {
+  computed,          // There are none, because the model includes the obstacle.
+  overload,          // The share of the requests that succeed.
+  rejections,        // That share, and the time in which the load is sustained.
+  features,          // The capabilities that depend on components.
+  outages,           // Every figure on how often or how long the cluster is down in a year.
+  outages_and_data,  // Those, and how often data is lost.
+  service,           // The yearly outages, and the recovery from each single fault.
+};
+// For a subject of an alarm of the kind `cannot_work`.
+Harm harm_of(std::string_view subject, const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

@@ -46,7 +46,7 @@ std::string exact_size_said(std::int64_t bytes) {
 
 Breach refused_request(const CheckedContainer& container, const char* kind, const char* key, const std::string& request, const std::string& limit) {
   return {fmt::format("The {} request of {} is {}, above its limit of {}.", kind, container.said(), request, limit) +
-              as_detail(" Kubernetes refuses such pods. The figures do not account for this. Lower the request, or raise the limit."),
+              as_detail(" Kubernetes refuses such pods. Lower the request, or raise the limit."),
           {container.path + ".requests." + key, container.path + '.' + key},
           container.component};
 }
@@ -85,7 +85,7 @@ Breaches heap_above_limit(const Scenario& scenario, std::size_t cluster) {
       all.push_back(
           {fmt::format("The Java heap of {} may grow to {}, but its container is limited to {}.", one.said(), exact_size_said(one.heap_bytes),
                        exact_size_said(one.limit.memory_bytes)) +
-               as_detail(" The container is killed at that limit. The figures do not account for this. Use a smaller heap, or raise the limit."),
+               as_detail(" The container is killed at that limit. Use a smaller heap, or raise the limit."),
            {one.path + ".heap", one.path + ".memory"},
            one.component});
   return all;
@@ -98,9 +98,7 @@ Breaches budget_beyond_quorum(const Scenario& scenario, std::size_t cluster) {
   const int budgets = scenario.operations->budgets;
   const int stopped = (std::min(scenario.operations->max_unavailable, voters) + budgets - 1) / budgets;
   if (stopped <= spare) return {};
-  return {{fmt::format("The disruption budget lets a drain stop {} of {} replicas, which loses the quorum. The figures assume that nodes are not "
-                       "drained together.",
-                       stopped, voters) +
+  return {{fmt::format("The disruption budget lets a drain stop {} of {} replicas, which loses the quorum.", stopped, voters) +
                as_detail(" Allow at most " + analysis::number_of(static_cast<std::size_t>(spare), "broker", "brokers") + " to be unavailable."),
            {"operations.maxUnavailable"}}};
 }
@@ -108,13 +106,13 @@ Breaches budget_beyond_quorum(const Scenario& scenario, std::size_t cluster) {
 Breaches log_on_hard_disks(const Scenario& scenario, std::size_t cluster) {
   if (product_of(scenario.clusters[cluster]).allows_hard_disks) return {};
   return log_on(scenario, cluster, "hdd",
-                "hard disks." + as_detail(" Slow writes delay heartbeats and cause elections. The figures do not account for this. Use SSDs" +
+                "hard disks." + as_detail(" Slow writes delay heartbeats and cause elections. Use SSDs" +
                                           as_hint(" or, if the disks have a write cache, give your measured disk.fsync") + "."));
 }
 
 Breaches log_on_network_file_system(const Scenario& scenario, std::size_t cluster) {
   return log_on(scenario, cluster, "nfs",
-                "a network file system, which can stall writes or corrupt the log. The figures do not account for this." +
+                "a network file system, which can stall writes or corrupt the log." +
                     as_detail(" Use SSDs" + as_hint(" or, if your release supports this file system, give your measured disk.fsync") + "."));
 }
 
@@ -123,7 +121,7 @@ Breaches storage_without_volumes(const Scenario& scenario, std::size_t cluster) 
   if (storage == nullptr || storage->is_persistent || storage->spec.runs != Runs::process) return {};
   return {
       {"The secondary storage has no persistent volumes." + as_detail(" It loses its data when its pods are replaced, and the brokers do not export "
-                                                                      "that data again. The figures do not account for this. Give it volumes."),
+                                                                      "that data again. Give it volumes."),
        {scenario.clusters[cluster].path + ".components.secondaryStorage.persistent"}}};
 }
 
@@ -139,7 +137,7 @@ Breaches history_beyond_disks(const Scenario& scenario, std::size_t index) {
                                            : fmt::format("At a load of {}, one day of history", analysis::rate_said(cluster.load.process_instances_per_s));
   Breach breach{fmt::format("{} needs {} of disk space, including copies and headroom, but the secondary storage has {}.", what,
                             analysis::size_said(needed), analysis::size_said(there)) +
-                    as_detail(fmt::format(" Exports stop when it is full. The uptime does not account for this. {} larger disks.",
+                    as_detail(fmt::format(" Exports stop when it is full. {} larger disks.",
                                           cluster.history ? "Keep less history, or use" : "Use")),
                 {cluster.path + ".history.retention", cluster.path + ".history.disk", "costs.secondaryStorage.disk.size"}};
   const Component* storage = storage_component(cluster);

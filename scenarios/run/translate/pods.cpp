@@ -160,6 +160,25 @@ std::string resources_said(const Resources& resources, const NodePool& pool) {
   return !has_known_cores(pool) ? memory : pool.machine.memory_bytes == 0 ? cpu : cpu + " and " + memory;
 }
 
+struct PendingPod {
+  const NodePool* pool = nullptr;
+  Packing::Pod pod;
+  std::string name;
+  Resources room;  // Of an empty node.
+  std::optional<std::size_t> lost_zone;
+};
+
+std::optional<PendingPod> first_pending(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  for (const NodePool& pool : scenario.topology.pools) {
+    if (!has_known_cores(pool) && pool.machine.memory_bytes == 0) continue;
+    const PoolPods pods(scenario, world, pool);
+    const auto unplaced = first_unplaced(pods.packing);
+    if (!unplaced || pods.owners[unplaced->pod].second != cluster) continue;
+    return PendingPod{&pool, pods.packing.pods[unplaced->pod], pods.owners[unplaced->pod].first, pods.packing.room, unplaced->lost_zone};
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Resources room_on(const MachineType& machine, const Scenario& scenario) {
@@ -212,17 +231,17 @@ int nodes_for_any_order(const Packing& packing) {
 }
 
 std::optional<Wording> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
-  for (const NodePool& pool : scenario.topology.pools) {
-    if (!has_known_cores(pool) && pool.machine.memory_bytes == 0) continue;
-    const PoolPods pods(scenario, world, pool);
-    const auto unplaced = first_unplaced(pods.packing);
-    if (!unplaced || pods.owners[unplaced->pod].second != cluster) continue;
-    const std::string when = unplaced->lost_zone ? "Without zone " + analysis::plain(world.topology.zones[*unplaced->lost_zone].name) + ", no" : "No";
-    return fmt::format("{} node of the pool {} has room for {}, which requests {}. The figures do not account for this.", when, analysis::plain(pool.name),
-                       analysis::plain(pods.owners[unplaced->pod].first), resources_said(pods.packing.pods[unplaced->pod].request, pool)) +
-           as_detail(fmt::format(" A node has {} for pods. Add nodes, use larger ones, or set resources.requests.", resources_said(pods.packing.room, pool)));
-  }
-  return std::nullopt;
+  const std::optional<PendingPod> pod = first_pending(scenario, world, cluster);
+  if (!pod) return std::nullopt;
+  const std::string when = pod->lost_zone ? "Without zone " + analysis::plain(world.topology.zones[*pod->lost_zone].name) + ", no" : "No";
+  return fmt::format("{} node of the pool {} has room for {}, which requests {}.", when, analysis::plain(pod->pool->name), analysis::plain(pod->name),
+                     resources_said(pod->pod.request, *pod->pool)) +
+         as_detail(fmt::format(" A node has {} for pods. Add nodes, use larger ones, or set resources.requests.", resources_said(pod->room, *pod->pool)));
+}
+
+std::string unplaced_component(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  const std::optional<PendingPod> pod = first_pending(scenario, world, cluster);
+  return !pod || pod->pod.kind == PodKind::broker ? "" : pod->name.substr(pod->name.rfind('.') + 1);
 }
 
 }  // namespace nines::scenarios

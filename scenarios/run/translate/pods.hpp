@@ -44,5 +44,7 @@ int nodes_for_any_order(const Packing& packing);
 
 // Whole sentences about the first pod of the cluster that does not fit. The pods of the management cluster count as those of the first cluster.
 std::optional<Wording> unplaced_pod(const Scenario& scenario, const world::Options& world, std::size_t cluster);
+// The component to which that pod belongs. Empty if it is a broker, or if all pods fit.
+std::string unplaced_component(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

@@ -4,6 +4,7 @@
 
 #include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
+#include "models/world/site.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -34,6 +35,21 @@ bool is_worth_a_move(const world::Options& world, const failure::Mode& mode) {
 
 }  // namespace
 
+bool recovers_in_place(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  if (!scenario.operations || scenario.operations->recovery_region.empty()) return false;
+  for (const auto& replicas : world.clusters[cluster].partitions)
+    for (const world::Replica& replica : replicas)
+      if (world.topology.regions[world::region_of(world, replica.broker).index()].name != scenario.operations->recovery_region) return false;
+  return true;
+}
+
+const Standby* usable_standby(const Scenario& scenario, const world::Options& world) {
+  if (!scenario.operations || !scenario.operations->standby) return nullptr;
+  for (std::size_t c = 0; c < world.clusters.size(); ++c)
+    if (recovers_in_place(scenario, world, c)) return nullptr;
+  return &*scenario.operations->standby;
+}
+
 // A cluster that loses its region, or a zone with a majority of its replicas, starts again at the standby site. Only the mean duration matters,
 // because no second fault of this kind occurs meanwhile.
 void move_to_standby(const Scenario& scenario, world::Options& world) {
@@ -49,8 +65,9 @@ void move_to_standby(const Scenario& scenario, world::Options& world) {
 }
 
 void bridge_outages(const Scenario& scenario, world::Options& world) {
-  if (!scenario.operations || !scenario.operations->standby) return;
-  const Standby& standby = *scenario.operations->standby;
+  const Standby* usable = usable_standby(scenario, world);
+  if (usable == nullptr) return;
+  const Standby& standby = *usable;
   if (!standby.moves_after) return;
   for (failure::Mode& mode : world.modes) {
     if (!is_worth_a_move(world, mode)) continue;

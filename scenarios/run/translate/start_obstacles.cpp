@@ -36,8 +36,7 @@ std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Opt
   if (!steps.is_overtaken()) return std::nullopt;
   return fmt::format(
              "A follower that falls behind never catches up under this load. A snapshot takes {} to arrive, but the leader deletes its log every {}.",
-             analysis::time_said(steps.snapshot_s), analysis::time_said(steps.period_s)) +
-         as_detail(" The yearly figures assume that one snapshot is enough.");
+             analysis::time_said(steps.snapshot_s), analysis::time_said(steps.period_s));
 }
 
 }  // namespace nines::scenarios

@@ -138,29 +138,31 @@ Backup backup_by(const Standby& standby) {
 }
 
 // How a cluster's lost data are restored: from a backup or a hot standby. Absent if the scenario has neither.
-std::optional<world::BackupRestore> restore_of(const Scenario& scenario, std::uint16_t cluster) {
+std::optional<world::BackupRestore> restore_of(const Scenario& scenario, const world::Options& world, std::uint16_t cluster) {
   const Operations& operations = *scenario.operations;
-  const bool has_hot = operations.standby && operations.standby->kind == Standby::Kind::hot;
+  const Standby* standby = usable_standby(scenario, world);
+  const bool has_hot = standby != nullptr && standby->kind == Standby::Kind::hot;
   if (!operations.backup && !has_hot) return std::nullopt;
-  const Backup backup = operations.backup ? *operations.backup : backup_by(*operations.standby);
+  const Backup backup = operations.backup ? *operations.backup : backup_by(*standby);
   const Cluster& written = scenario.clusters[cluster];
+  const Duration takes = operations.backup ? backup_time(scenario, written) : backup.takes;
   world::BackupRestore restore{.cluster = cluster,
                                .shift = shift_of(operations.coverage),
-                               .every = backup.every,
-                               .takes = operations.backup ? backup_time(scenario, written) : backup.takes,
+                               .every = std::max(backup.every, takes),  // Backups do not overlap.
+                               .takes = takes,
                                .detection = backup.detection,
                                .decision = backup.decision,
                                .download = download_time(backup, scenario, written),
                                .start = start_time(backup, scenario, written),
-                               .is_lost_with_region = backup.place == Backup::Place::same_region,
+                               .is_lost_with_region = backup.place == Backup::Place::same_region || recovers_in_place(scenario, world, cluster),
                                .standby = {},
                                .history = written.history ? written.history->restore_time() : 0ns,
                                .has_backups = operations.backup.has_value(),
                                .noticed = backup.noticed};
   if (const auto& billed = scenario.costs.backups; billed && billed->is_kept_given) restore.kept = billed->kept;
   if (has_hot)
-    restore.standby = {.behind = operations.standby->behind, .start = start_of(backup, 0)};
-  else if (operations.standby && operations.standby->kind == Standby::Kind::warm)
+    restore.standby = {.behind = standby->behind, .start = start_of(backup, 0)};
+  else if (standby != nullptr && standby->kind == Standby::Kind::warm)
     restore.standby = {.behind = {}, .start = start_time(backup, scenario, written)};
   return restore;
 }
@@ -227,10 +229,10 @@ world::Options to_world(const Scenario& scenario) {
                                    .redeploy = steps.redeploy,
                                    .restore = steps.restore});
   }
-  if (scenario.operations && scenario.operations->standby) move_to_standby(scenario, world);
+  if (usable_standby(scenario, world) != nullptr) move_to_standby(scenario, world);
   if (scenario.operations) {
     for (std::uint16_t c = 0; c < world.clusters.size(); ++c) {
-      if (auto restore = restore_of(scenario, c)) world.restores.push_back(std::move(*restore));
+      if (auto restore = restore_of(scenario, world, c)) world.restores.push_back(std::move(*restore));
     }
   }
   put_member_procedures(scenario, shift_of(scenario), world);

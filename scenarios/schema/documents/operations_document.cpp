@@ -200,7 +200,7 @@ struct Table<NodeReplacementDocument> {
                                   "node. It is 0 if the node gets the out-of-service taint."),
         field<Integer<0, 2000>, &D::spare_nodes>(
             "spareNodes", "0", "assumption",
-            "The number of running nodes per zone that have room for the evicted pods. They are not included in the cost."),
+            "The number of running nodes per zone that have room for the evicted pods. They are on the bill."),
         field<LawText, &D::new_node>("newNode", "3min", "assumption", "The time from requesting a machine until it can run pods."),
         field<LawText, &D::attach>("attach", "1min", "assumption",
                                    "The time to attach the volumes to the new node and to pull the image, before the brokers start."),

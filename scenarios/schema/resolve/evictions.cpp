@@ -10,6 +10,7 @@ namespace {
 failure::Mode default_evictions() {
   failure::Mode mode = new_mode(eviction_mode);
   mode.scope = failure::Scope::pool_in_zone;
+  mode.ends = failure::Holder::node;  // The provider takes the machine away.
   mode.up_time = Law::exponential(from_seconds(seconds(year) / 1.2));
   mode.rate_per_year = {0.3, 12};
   mode.duration = Law::lognormal(10min, 1.2);

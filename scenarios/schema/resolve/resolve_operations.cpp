@@ -140,6 +140,7 @@ void resolve_operations(const Document& document, Scenario& scenario, Context& c
   if (written.failover.ok) resolve_failover(*written.failover, written.failover.place, operations, scenario, context);
   if (written.last_replica.ok) resolve_last_replica(written.last_replica, operations, scenario, context);
   resolve_member_replacement(written.member_replacement, operations, scenario, context);
+  if (written.node_replacement) operations.spare_nodes = *written.node_replacement->spare_nodes;
   if (written.backup) resolve_backup(*written.backup, operations);
   if (written.standby) resolve_standby(*written.standby, operations, context);
   if (written.recovery_region.ok) operations.recovery_region = *written.recovery_region;
