@@ -47,14 +47,18 @@ std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
 }
 
 // The value of `writer` for a managed database. It is empty in one zone. Operators who move the cluster to its other region also promote the
-// database's standby. Where the cluster recovers by itself, the database must do so too. Its failover times are the defaults of the
-// format, whatever RTO is required.
+// database's standby. Where the cluster recovers by itself, the database must do so too, and as fast as it does between two zones.
 std::string writer_value(const Needs& needs, const Site& site) {
   if (site.zones() < 2) return {};
   const Site::Region& first = site.regions.front();
   const std::string zone = needs.start ? "" : fmt::format("zone: {}/{}, ", first.name, first.zones.front());
-  if (site.regions.size() > 2) return fmt::format("{{{}regionFailover: auto}}", zone);
-  return fmt::format("{{{}zoneFailover: auto{}}}", zone, site.regions.size() == 2 ? ", regionFailover: by-hand" : "");
+  // Amazon RDS User Guide: a Multi-AZ instance typically fails over in 60 to 120 s, and a Multi-AZ cluster in under 35 s.
+  const std::string takes = needs.recovery && *needs.recovery < 90s ? "35s" : "90s";
+  if (site.regions.size() > 2) {
+    const std::string within = first.zones.size() > 1 ? "zoneFailoverTakes: " + takes + ", " : "";
+    return fmt::format("{{{}{}regionFailover: auto, regionFailoverTakes: {}}}", zone, within, takes);
+  }
+  return fmt::format("{{{}zoneFailover: auto, zoneFailoverTakes: {}{}}}", zone, takes, site.regions.size() == 2 ? ", regionFailover: by-hand" : "");
 }
 
 FileKey storage_key(const Installation& installation, const std::string& brokers_pool, const std::string& writer) {

@@ -267,6 +267,13 @@ std::optional<Check> MetricChecks::of_pair(MetricName name, Pair pair) {
   const auto [was, is] = in_bytes_if_known(base_, head_, pair);
   const Change change = change_of(base_, head_, was, is);
   if (change.is_one_answer) return of_change(change);
+  if (is_withheld(was) && !says_nothing(is)) {  // A repair must not wait for a figure that the broken design never had.
+    Check repaired = incomparable({});
+    repaired.finding = Check::Finding::allowed;
+    repaired.gate.verdict = Verdict::passed;
+    repaired.gate.because = "the change repairs the design. In BASE, the figure is " + was.detail;
+    return repaired;
+  }
   if (says_nothing(was) || says_nothing(is))
     return incomparable(says_nothing(is) ? "HEAD has no figure for it: " + is.method : "BASE has no figure for it: " + was.method);
   if (was.unit != is.unit) return incomparable("it is in " + was.unit + " in BASE and in " + is.unit + " in HEAD");

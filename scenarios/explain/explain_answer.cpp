@@ -243,7 +243,8 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};
     const analysis::Metric* down = analysis::find(report.metrics, figures.prefix + analysis::named::downtime);
-    if (down == nullptr || is_withheld(*down)) lines.front().words = down != nullptr ? down->detail : "not known, because the run was stopped too early";
+    if (down == nullptr || is_withheld(*down))
+      lines.front().words = down != nullptr ? down->detail : "not known, because the run was stopped too early";
     const RequestLosses losses = request_losses(evaluation, c);
     if (const auto causes = request_causes(losses); !causes.empty())
       lines.push_back({"Requests fail", "mainly because of " + analysis::reworded(request_causes_said(causes, most_causes), figures.cluster.words)});

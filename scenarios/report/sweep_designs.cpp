@@ -249,7 +249,8 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
     const auto i = digests.index_of(point);
     if (!i || !kept[*i]) return;
     if (i == picked && !has_conditions) designs.chosen = designs.all.size();
-    if (*i == detailed && !std::isnan(digests.aims[*i].downtime)) designs.detailed = designs.all.size();
+    const bool is_evaluated = !std::isnan(digests.aims[*i].downtime) || std::ranges::any_of(row.metrics, analysis::is_withheld);
+    if (*i == detailed && is_evaluated) designs.detailed = designs.all.size();
     keep_cluster(advice ? advice->cluster : varied_cluster(space), row.metrics);
     DesignRow design{.values = {},
                      .metrics = std::move(row.metrics),

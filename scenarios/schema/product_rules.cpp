@@ -21,8 +21,7 @@ void reject_groups(const Cluster& cluster, const Product& product, std::vector<R
   const std::string scope = product.words.scope.empty() ? "" : ". The profile covers " + product.words.scope;
   all.push_back({"groups",
                  {"partitions"},
-                 fmt::format("{} has one Raft group, not {}", product.words.name, cluster.partitions) +
-                     as_detail(scope) + as_hint(". Write 'partitions: 1'")});
+                 fmt::format("{} has one Raft group, not {}", product.words.name, cluster.partitions) + as_detail(scope) + as_hint(". Write 'partitions: 1'")});
 }
 
 void reject_replicas(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
@@ -61,8 +60,7 @@ bool adds_members(const Scenario& scenario, std::size_t cluster) {
 // Kafka's ProducerConfig requires a delivery.timeout.ms of at least request.timeout.ms.
 void reject_producers(const Cluster& cluster, const Product& product, std::vector<Rejection>& all) {
   if (!product.has_topics()) return;
-  if (product.client_way != clients::Way::leader)
-    all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader"});
+  if (product.client_way != clients::Way::leader) all.push_back({"clients", {"client.way"}, product.words.name + "'s producers write to the leader"});
   const Duration attempt = client_rules_of(cluster).keep_alive.most;
   const bool has_that_rule = !product.client.library || product.client.library->option("request.timeout.ms") != nullptr;
   if (const Duration timeout = cluster.profile.client_timeout; has_that_rule && attempt > timeout)

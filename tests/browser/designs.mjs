@@ -144,9 +144,10 @@ async function equal_prices() {
   const page = await opened('timers');
   await check_chart_fits(page);
   await shows(page, 'h1', /^Recommended: election timeout 1s, for \d+ USD a month$/);
-  await shows(page, 'header p', /^Reason: the shortest one of at least 10 round trips \(.*\) that works and meets every expectation\./);
+  await shows(page, 'header p', /^Reason: the shortest one of at least 10 round trips \(.*\) that meets every expectation\./);
   await shows(page, '.outside', /Above the chart: 99\.9 % allows 526 min$/);
-  await shows(page, '.figure text', /^min a year, not from 0$/, /ruled out by an alarm$/);
+  await shows(page, '.figure text', /^min a year, not from 0$/);
+  await shows(await opened('backups'), '.figure text', /ruled out by an alarm$/);
 }
 
 async function user_texts() {

@@ -37,7 +37,7 @@ def check_metrics(name, metrics):
     for metric, told in metrics.items():
         assert told["unit"] and told["method"], (name, metric)
         limits = told["low"] is not None or told["high"] is not None
-        reasons = ("exact", "approximation", "no interval", "not available", "no ", "none", "too few", "too many", "a share", "nothing", "bottleneck law", "bottleneck analysis", "cannot be computed analytically")
+        reasons = ("exact", "approximation", "no interval", "not available", "no ", "none", "too few", "too many", "not known, because", "a share", "nothing", "bottleneck law", "bottleneck analysis", "cannot be computed analytically")
         assert limits or any(reason in told["method"] for reason in reasons), (name, metric, told)
 
 

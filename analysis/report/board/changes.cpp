@@ -65,6 +65,7 @@ constexpr Margin throughput_matters{0.05, 0};
 class Changes {
  public:
   Changes(const Design& from, const Design& to, std::span<const std::string> varied) : from_(from), to_(to) {
+    add_repair();
     for (const LossKind kind : marked_failures) add_survival(kind);
     add_lost_data(LossKind::region_destroyed, "if a " + place_called(LossKind::region, to) + " is destroyed");
     add_lost_data(LossKind::zone_destroyed, "if a " + place_called(LossKind::zone, to) + " is destroyed");
@@ -114,6 +115,17 @@ class Changes {
   // 2 if it survives, 1 if it recovers, and 0 if it stays down.
   static int resilience(const LossOutcome& loss) {
     return survives(loss) ? 2 : mark_of(loss) == FailureMark::down ? 0 : 1;
+  }
+
+  // Withheld figures cannot be compared, which does not mean that the designs are alike.
+  void add_repair() {
+    const auto is_broken = [](const Design& design) {
+      const Metric* down = design.find(named::downtime);
+      return down != nullptr && is_withheld(*down);
+    };
+    if (is_broken(from_) == is_broken(to_)) return;
+    const bool is_gain = is_broken(from_);
+    all_.push_back({is_gain, 2 * weight_of_survival, is_gain ? "can run" : "cannot run reliably"});
   }
 
   void add_survival(LossKind kind) {

@@ -14,12 +14,21 @@
 namespace nines::analysis::board {
 namespace {
 
-constexpr std::array usual_metrics{
-    named::cost_month,         named::cost_total_year,    named::uptime_all,
-    named::requests_succeeded, named::quorum_per_year,    named::quorum_infrastructure,
-    named::quorum_systemic,    named::throughput_healthy, named::latency_p99,
-    named::tolerated,          named::survives_zone,      named::data_loss,
-    named::uptime_mean,        named::rto,                named::rpo};
+constexpr std::array usual_metrics{named::cost_month,
+                                   named::cost_total_year,
+                                   named::uptime_all,
+                                   named::requests_succeeded,
+                                   named::quorum_per_year,
+                                   named::quorum_infrastructure,
+                                   named::quorum_systemic,
+                                   named::throughput_healthy,
+                                   named::latency_p99,
+                                   named::tolerated,
+                                   named::survives_zone,
+                                   named::data_loss,
+                                   named::uptime_mean,
+                                   named::rto,
+                                   named::rpo};
 
 void keep_metric(const ScoredDesign& scored, const std::string& name, std::string_view cluster,
                  Design& design) {

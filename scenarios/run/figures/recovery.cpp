@@ -151,7 +151,8 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
     add("rto.backup.p95", time->p95, how);
   }
   if (const double every_s = seconds(restore.every); restore.has_backups)
-    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s}, "set in the scenario, and at least the duration of a backup"));
+    out.push_back(recovery_metric(prefix + analysis::named::backup_interval, {every_s, every_s, every_s},
+                                  "set in the scenario, and at least the duration of a backup"));
   const world::LostWork lost = world::lost_work(restore, world::restore_from(world, restore, failure::Scope::node));
   add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "the loss can happen at any time between two backups");
   add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "the loss happens just before a backup is complete");

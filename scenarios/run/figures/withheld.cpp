@@ -9,6 +9,7 @@
 
 #include "analysis/report/obstacle_names.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "models/workload/carried.hpp"
 #include "scenarios/run/figures/expect.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
@@ -21,17 +22,14 @@ using analysis::Alarm;
 using analysis::Metric;
 namespace named = analysis::named;
 
-bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::ranges::find(words, word) != words.end();
-}
+bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) { return std::ranges::find(words, word) != words.end(); }
 
 bool is_of_requests(std::string_view name) { return name.starts_with("requests.") || analysis::is_expected_cost(name); }
 
 bool is_of_outages(std::string_view name, const analysis::KnownMetric& known) {
   if (known.group == analysis::MetricGroup::data) return false;
   if (is_of_requests(name) || name == named::demand_met || name.ends_with(".long_run")) return true;
-  return is_one_of(known.section,
-                   {"availability", "downtime", "budget", "quorum", "failover", "clients", "topics", "capabilities"}) ||
+  return is_one_of(known.section, {"availability", "downtime", "budget", "quorum", "failover", "clients", "topics", "capabilities"}) ||
          name == "disk.full_fraction";
 }
 
@@ -88,8 +86,7 @@ void bound_requests(const std::string& prefix, double demand_per_s, analysis::Me
 
 }  // namespace
 
-void weigh_problems(const Scenario& scenario, const world::Options& world, std::span<const Alarm> alarms,
-                    analysis::Metrics& metrics) {
+void weigh_problems(const Scenario& scenario, const world::Options& world, std::span<const Alarm> alarms, analysis::Metrics& metrics) {
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     const std::string& cluster = scenario.clusters[c].name;
     bool rejects_otherwise = false;
@@ -105,10 +102,13 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, std::
         rejects_otherwise = rejects_otherwise || harm == Harm::service;
       }
     }
-    if (has(Alarm::Kind::often_overloaded)) withhold(Harm::overload, cluster, "the cluster is often overloaded", metrics);
+    const double demand_per_s = demand_of(scenario.clusters[c]);
+    // The figures already include the requests that fail because a broker is slow.
+    if (has(Alarm::Kind::often_overloaded) && workload::carried(deployment_of(scenario, world, c), demand_per_s) != workload::Carried::always)
+      withhold(Harm::overload, cluster, "the cluster is often overloaded", metrics);
     if (!has(Alarm::Kind::too_small)) continue;
     withhold(Harm::overload, cluster, "the cluster is too small for its load", metrics);
-    if (!rejects_otherwise) bound_requests(metric_prefix(world, c), demand_of(scenario.clusters[c]), metrics);
+    if (!rejects_otherwise) bound_requests(metric_prefix(world, c), demand_per_s, metrics);
   }
 }
 
@@ -117,8 +117,7 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, analy
   weigh_problems(scenario, world, report.raised, weighed);
   analysis::Metrics changed;
   for (std::size_t m = 0; m < weighed.size(); ++m)
-    if (weighed[m].origin != report.metrics[m].origin || weighed[m].method != report.metrics[m].method)
-      changed.push_back(weighed[m]);
+    if (weighed[m].origin != report.metrics[m].origin || weighed[m].method != report.metrics[m].method) changed.push_back(weighed[m]);
   if (changed.empty()) return;
   report.without_problems = std::exchange(report.metrics, std::move(weighed));
   for (std::size_t i = 0; i < std::min(scenario.expect.size(), report.expectations.size()); ++i) {

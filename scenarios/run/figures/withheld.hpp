@@ -10,8 +10,7 @@
 namespace nines::scenarios {
 
 // Each figure that one of the alarms affects, and that does not include its problem, becomes a bound or is withheld.
-void weigh_problems(const Scenario& scenario, const world::Options& world, std::span<const analysis::Alarm> alarms,
-                    analysis::Metrics& metrics);
+void weigh_problems(const Scenario& scenario, const world::Options& world, std::span<const analysis::Alarm> alarms, analysis::Metrics& metrics);
 
 // The same for the metrics of a report that has all its alarms. The expectations on these figures are judged again.
 void weigh_problems(const Scenario& scenario, const world::Options& world, analysis::Report& report);

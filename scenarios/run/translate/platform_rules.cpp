@@ -82,12 +82,11 @@ Breaches heap_above_limit(const Scenario& scenario, std::size_t cluster) {
   Breaches all;
   for (const CheckedContainer& one : containers_of(scenario, cluster))
     if (is_heap_too_large(static_cast<double>(one.heap_bytes), static_cast<double>(one.limit.memory_bytes)))
-      all.push_back(
-          {fmt::format("The Java heap of {} may grow to {}, but its container is limited to {}.", one.said(), exact_size_said(one.heap_bytes),
-                       exact_size_said(one.limit.memory_bytes)) +
-               as_detail(" The container is killed at that limit. Use a smaller heap, or raise the limit."),
-           {one.path + ".heap", one.path + ".memory"},
-           one.component});
+      all.push_back({fmt::format("The Java heap of {} may grow to {}, but its container is limited to {}.", one.said(),
+                                 exact_size_said(one.heap_bytes), exact_size_said(one.limit.memory_bytes)) +
+                         as_detail(" The container is killed at that limit. Use a smaller heap, or raise the limit."),
+                     {one.path + ".heap", one.path + ".memory"},
+                     one.component});
   return all;
 }
 
@@ -137,8 +136,7 @@ Breaches history_beyond_disks(const Scenario& scenario, std::size_t index) {
                                            : fmt::format("At a load of {}, one day of history", analysis::rate_said(cluster.load.process_instances_per_s));
   Breach breach{fmt::format("{} needs {} of disk space, including copies and headroom, but the secondary storage has {}.", what,
                             analysis::size_said(needed), analysis::size_said(there)) +
-                    as_detail(fmt::format(" Exports stop when it is full. {} larger disks.",
-                                          cluster.history ? "Keep less history, or use" : "Use")),
+                    as_detail(fmt::format(" Exports stop when it is full. {} larger disks.", cluster.history ? "Keep less history, or use" : "Use")),
                 {cluster.path + ".history.retention", cluster.path + ".history.disk", "costs.secondaryStorage.disk.size"}};
   const Component* storage = storage_component(cluster);
   if (storage != nullptr && !scenario.costs.secondary_storage && std::count(cluster.pools.begin(), cluster.pools.end(), storage->node_pool) == 0)

@@ -35,8 +35,8 @@ std::optional<Wording> endless_catch_up(const Cluster& cluster, const world::Opt
   const failure::StartSteps steps = world::slowest_start(world, index);
   if (!steps.is_overtaken()) return std::nullopt;
   return fmt::format(
-             "A follower that falls behind never catches up under this load. A snapshot takes {} to arrive, but the leader deletes its log every {}.",
-             analysis::time_said(steps.snapshot_s), analysis::time_said(steps.period_s));
+      "A follower that falls behind never catches up under this load. A snapshot takes {} to arrive, but the leader deletes its log every {}.",
+      analysis::time_said(steps.snapshot_s), analysis::time_said(steps.period_s));
 }
 
 }  // namespace nines::scenarios

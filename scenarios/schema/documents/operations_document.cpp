@@ -198,9 +198,8 @@ struct Table<NodeReplacementDocument> {
         field<Length, &D::detach>("detach", "6min", "Kubernetes documentation, Node shutdowns: forced storage detach on timeout",
                                   "The time from the eviction until the volumes are force-detached from the dead "
                                   "node. It is 0 if the node gets the out-of-service taint."),
-        field<Integer<0, 2000>, &D::spare_nodes>(
-            "spareNodes", "0", "assumption",
-            "The number of running nodes per zone that have room for the evicted pods. They are on the bill."),
+        field<Integer<0, 2000>, &D::spare_nodes>("spareNodes", "0", "assumption",
+                                                 "The number of running nodes per zone that have room for the evicted pods. They are on the bill."),
         field<LawText, &D::new_node>("newNode", "3min", "assumption", "The time from requesting a machine until it can run pods."),
         field<LawText, &D::attach>("attach", "1min", "assumption",
                                    "The time to attach the volumes to the new node and to pull the image, before the brokers start."),

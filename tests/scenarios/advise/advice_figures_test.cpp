@@ -15,6 +15,7 @@
 #include "scenarios/advise/judge.hpp"
 #include "scenarios/run/answer.hpp"
 #include "scenarios/run/exact_answer.hpp"
+#include "scenarios/run/figures/withheld.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/translate/translate.hpp"
 
@@ -51,8 +52,9 @@ bool is_enough(const Scenario& scenario, const Aim& aim) {
   Question question{.scenario = &scenario, .world = to_world(scenario), .provenance = {}, .replications = 300, .jobs = 2};
   question.provenance.seed = scenario.simulation.seed;
   const analysis::Report report = question.world.failovers.empty() ? exact_answer(question)->report : answer(question).report;
-  const analysis::Metric* met = analysis::find(report.metrics, analysis::named::demand_met);
-  if (aim.excludes_obstacles && analysis::is_often_overloaded(analysis::find(report.metrics, analysis::named::uptime_all), met)) return false;
+  const analysis::Metrics& metrics = metrics_without_problems(report);
+  const analysis::Metric* met = analysis::find(metrics, analysis::named::demand_met);
+  if (aim.excludes_obstacles && analysis::is_often_overloaded(analysis::find(metrics, analysis::named::uptime_all), met)) return false;
   return met != nullptr && met->value >= aim.uptime;
 }
 

@@ -133,8 +133,15 @@ class AlarmLaw(unittest.TestCase):
         self.write("etcd")
         text = self.nines("explain", "law.yaml", "--set=cluster.state=6GiB").stdout
         self.assertRegex(text, r"Availability +not known, because the state exceeds the quota")
-        self.assertIn("With this change, the design works", text)
+        self.assertRegex(text, "Repair +set footprint quota")
         self.assertNotIn("saves", text)
+
+    def test_the_gate_passes_a_repair_and_fails_its_reverse(self):
+        self.write("etcd")
+        (self.folder / "broken.yaml").write_text((self.folder / "law.yaml").read_text().replace("members: 3", "members: 3, state: 3GiB"))
+        for files, code in ((["broken.yaml", "law.yaml"], 0), (["law.yaml", "broken.yaml"], 5)):
+            done = self.nines("compare", *files, "--policy=safety")
+            self.assertEqual(done.returncode, code, done.stdout)
 
     def test_a_sweep_withholds_only_the_figures_of_the_broken_design(self):
         self.write("etcd")

@@ -72,6 +72,7 @@ class Feature(NamedTuple):
     refused_by: tuple = ()
     reason: str = ""  # A pattern that a refusal must contain.
     alarms: tuple = ()
+    is_broken: bool = False  # Its availability is withheld.
 
 
 SOLVERS = ("exact", "rare")
@@ -119,13 +120,13 @@ FEATURES = {
              {"at": "35s", "fault": "stop", "on": "cluster", "for": "2s"}]}}}),
     "slow-starts": Feature(
         {"cluster": cluster(state="10GiB", start={"open": "1MB/s"}), "faults": {**FAULTS, "region-down": fault("region", "stop", 12, "1h")}}),
-    "short-probe": Feature({"cluster": cluster(start={"probe": "10s"})}, alarms=("cannot_work",)),
+    "short-probe": Feature({"cluster": cluster(start={"probe": "10s"})}, alarms=("cannot_work",), is_broken=True),
     "stuck-exporter": Feature({"topology": SMALL_DISKS, "faults": {**FAULTS, "stuck": fault("cluster", "export-stop", 3, "40h")}}),
     "storage-outage": Feature(
         {"topology": SMALL_DISKS, "cluster": cluster(components={"secondaryStorage": {"runs": "external"}}),
          "faults": {**FAULTS, "away": fault("external", "stop", 3, "40h")}}),
-    "state-beyond-disk": Feature({"cluster": cluster(state="100GiB")}, alarms=("cannot_work", "cannot_work")),  # Nor do followers catch up.
-    "pods-without-room": Feature({"cluster": cluster(resources={"requests": {"memory": "15GiB"}})}, alarms=("cannot_work",)),
+    "state-beyond-disk": Feature({"cluster": cluster(state="100GiB")}, alarms=("cannot_work", "cannot_work"), is_broken=True),  # Nor do followers catch up.
+    "pods-without-room": Feature({"cluster": cluster(resources={"requests": {"memory": "15GiB"}})}, alarms=("cannot_work",), is_broken=True),
     "own-machines": Feature(
         {"topology": {**PLAIN["topology"], "machines": {"m6i.xlarge": {"cores": 6, "memory": "24GiB", "price": "120 EUR/month"}}},
          "costs": {"disks": {"gp3": {"perGiB": "0.2 EUR/month"}}, "traffic": {"meanLoad": "25%"}}}),
@@ -148,6 +149,8 @@ class Row:
     def __init__(self, name, folder):
         self.name, self.feature, self.folder, self.failures = name, FEATURES[name], pathlib.Path(folder), []
         self.scenario = {key: value for key, value in {**PLAIN, **self.feature.changes}.items() if value is not None}
+        if self.feature.is_broken:
+            self.scenario["expect"] = ["layout.zones >= 1"]
         self.prefixes = [name + "." for name in self.scenario.get("clusters", ())] or [""]
         self.outputs = {}
         (self.folder / "design.yaml").write_text(json.dumps(self.scenario, indent=1))
@@ -180,6 +183,9 @@ class Row:
                     mine, its = interval(answer["metrics"][name]), interval(run["metrics"][name])
                     self.check(max(mine[0], its[0]) <= min(mine[1], its[1]) * (1 + 1e-9), f"{cell} has {name} {mine}, run {its}")
             down = answer["metrics"][prefix + DOWNTIME]
+            if run["metrics"][prefix + DOWNTIME]["origin"] == "withheld":
+                self.check((down["origin"], down["value"]) == ("withheld", None), f"{cell} shows the downtime of a design that cannot work: {down}")
+                continue
             self.check(down["band_low"] is not None and down["band_low"] < down["band_high"] and
                        down["band_low"] * (1 - 1e-9) <= down["value"] <= down["band_high"], f"{cell} has no range around its downtime: {down}")
             self.check(answer["metrics"][prefix + "throughput.healthy"]["binding"] == run["metrics"][prefix + "throughput.healthy"]["binding"],
@@ -202,6 +208,9 @@ class Row:
         method = [] if "exact" in self.feature.refused_by else ["--method", "exact"]
         for prefix in self.prefixes:
             suffix, down = "." + prefix[:-1] if prefix else "", metrics[prefix + DOWNTIME]["value"]
+            if self.feature.is_broken:
+                self.check(not tables["improvements" + suffix]["rows"], f"{cell} saves downtime that is not known")
+                continue
             causes = sum(row["trigger"] for row in tables["attribution" + suffix]["rows"])
             self.check(abs(causes - 1) < 0.005, f"the table of causes of {cell} adds up to {causes}")
             healthy = tables["capacity" + suffix]["rows"][0]
@@ -238,7 +247,8 @@ class Row:
         self.check(tuple(alarm["kind"] for alarm in self.run["alarms"]) == self.feature.alarms, f"run has the alarms {self.run['alarms']}")
         for prefix in self.prefixes:
             low, high = interval(self.run["metrics"][prefix + DOWNTIME])
-            self.check(high < 1.6 * low or self.name == "unstable", f"the interval {low} to {high} is too wide to test anything")
+            self.check((self.run["metrics"][prefix + DOWNTIME]["origin"] == "withheld") == self.feature.is_broken, "the wrong figures are withheld")
+            self.check(high < 1.6 * low or self.name == "unstable" or self.feature.is_broken, f"the interval {low} to {high} is too wide to test anything")
         self.agrees("run", self.run)
         for method, answer in self.by_methods(SOLVERS, "run", "design.yaml"):
             self.agrees("run " + method, answer)

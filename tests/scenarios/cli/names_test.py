@@ -16,7 +16,7 @@ metadata: {{name: names}}
 catalogs: {{faults: none, prices: aws}}
 topology:
   regions: [{{name: eu-west-1, zones: [a, b, c]}}]
-  nodePools: {{main: {{zones: eu-west-1/*, nodes: 3, type: m6i.large}}}}
+  nodePools: {{main: {{zones: eu-west-1/*, nodes: 3, type: m6i.xlarge}}}}
 {clusters}
 faults:
   {fault}: {{scope: zone, effect: stop, rate: 4/year, duration: {hours}h}}

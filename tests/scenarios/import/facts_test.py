@@ -277,7 +277,7 @@ class Products(Case):
     def test_nats_in_memory_loses_all_data(self):
         for store in ("jetstream {max_memory_store: 2G, max_file_store: 0}", '{"jetstream": {\n"max_file_store": 0,\n}}', "jetstream {\n max_file = 0GB\n}"):
             self.assertIn("type: memory", self.imported(*configured(3, "nats:2.14.1", [], store)), store)
-        answer = self.nines("run all.yaml --method exact")
+        answer = self.nines("run all.yaml --replications 3")
         self.assertIn("keep their data in memory", answer)
         self.assertNotRegex(answer, "sync_interval|up to 2 min")
         for store in ("jetstream {max_file_store: 10Gi}", "jetstream {max_file_store: 0.5GB}", "jetstream {\n // max_file_store: 0\n}"):

@@ -17,13 +17,14 @@ class Changes(Case):
         for call in ("init", "add all.yaml", "-c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit --allow-empty -m base"):
             subprocess.run(["git", *call.split()], cwd=self.folder, check=True, capture_output=True)
         self.write("all.yaml", *after)
-        return self.nines("compare all.yaml --base HEAD --policy safety --method exact", (code,))
+        return self.nines("compare all.yaml --base HEAD --policy safety", (code,))
 
 
 class StorageInTwoRegions(Case):
     def downtime(self, nodes):
         self.write("values.yaml", {"global": {"multiregion": {"regions": 2}}, "elasticsearch": {"master": {"replicaCount": nodes}},
-                                   "zeebe": {"clusterSize": 8, "partitionCount": 8, "replicationFactor": 4, "pvcSize": "1Gi"}})
+                                   "zeebe": {"clusterSize": 8, "partitionCount": 8, "replicationFactor": 4, "pvcSize": "1Gi",
+                                             "resources": {"limits": {"memory": "4Gi"}}}})
         return 100 - float(re.search(r"Availability ([\d.]+) %", self.nines("run values.yaml --method exact", (0, 5)))[1])
 
     def test_a_third_node_in_each_region_is_better_than_two(self):

@@ -206,7 +206,8 @@ TEST(TopicFigures, AreThoseOfTheTopicsPartitionsInTheRecordsEvenIfTwinsAreOmitte
 }
 
 TEST(TopicFigures, OfTheOnlyTopicAreThoseOfTheClusterAlsoWithEpisodes) {
-  const Scenario scenario = with_topics("[{name: all, partitions: 3, replication: 2}]", {{"simulation.replications", "100"}});
+  const Scenario scenario =
+      with_topics("[{name: all, partitions: 3, replication: 2}]", {{"simulation.replications", "100"}, {"cluster.footprint.retention", "1h"}});
   const analysis::Metrics metrics = Evaluator().evaluate(scenario, {}).report().metrics;
   for (const auto& [own, whole] : {std::pair{"topic.all.uptime", "uptime.all"}, {"topic.all.data_loss.per_year", "data_loss.per_year"}}) {
     EXPECT_THAT(analysis::find(metrics, own)->method, HasSubstr("episodes"));

@@ -14,6 +14,7 @@
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/figures/load_study.hpp"
+#include "scenarios/run/figures/withheld.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/tally.hpp"
 #include "scenarios/run/translate/translate.hpp"
@@ -160,7 +161,7 @@ Numbers of_run(const Scenario& scenario, Known::Solve solve) {
   Tally tally(scenario, world, promised_levels(scenario, world));
   for (int r = 0; r < scenario.simulation.replications; ++r)
     tally.add(world::simulate(world, scenario.simulation.seed, static_cast<std::uint64_t>(r)));
-  return numbers_of(tally.report(Known(scenario, world, solve), {}).metrics);
+  return numbers_of(metrics_without_problems(tally.report(Known(scenario, world, solve), {})));
 }
 
 // How long the disks last without exports.
