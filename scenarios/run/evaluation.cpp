@@ -67,12 +67,9 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   if (solvable) solvable = has_short_elections(question.world);
   const auto check_rest = requested == rare ? is_at_rest : is_at_rest_when_sampled;
   if (solvable) solvable = check_rest(question.world, question.provenance.seed);
-  if (solvable && analysis::needs_simulated_disks(question.world)) {
-    const std::string why = "exports often stop again before the previous backlog is cleared";
-    if (requested == automatic) return {simulate, why};
-    solvable = fail({}, why + ", which the analytical method cannot follow; use --method simulate");
-  }
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
+  if (solvable && analysis::needs_simulated_disks(question.world))
+    return {simulate, "exports often stop again before the previous backlog is cleared"};
   if (solvable && analysis::has_only_bounded_quorum(question.world))
     return {simulate, "the analytical method gives only bounds for most quorum losses of this design"};
   if (solvable) return {exact, "the analytical method covers every mechanism of this design"};
@@ -300,6 +297,10 @@ class Evaluation::State {
       report.metrics = calculated({analysis::named::throughput_healthy});
     }
     conclude_report(*question.scenario, question.world, costs(), report, disasters);
+    if (is_solved() && analysis::needs_simulated_disks(question.world)) {
+      const Wording why = "Exports often stop again before the previous backlog is cleared, so this method understates the time with full disks.";
+      raise_alarm(worded_alarm(analysis::Alarm::Kind::unsolved, {}, why + as_hint(" Use --method simulate.")), report);
+    }
     report_outcome(outcome, report);
     report.subject.asked_level = question.level;
     report.subject.nothing_fails = is_solved() && question.world.modes.empty();

@@ -51,7 +51,6 @@ class Camunda(unittest.TestCase):
                   " away: {scope: external, effect: stop, rate: 20/year, duration: 10h, source: test}}")
         text = SCENARIO.split("operations")[0].replace("3, partitions: 3, replication: 3", "1, partitions: 1, replication: 1")
         text = text.replace("components: {}", "components: {secondaryStorage: {runs: external}}")
-        text = text.replace("nodes: 3}", "nodes: 3, disk: {size: 1000Gi}}")  # No outage of the storage fills these disks.
         text += f"catalogs: {{faults: none}}\nfaults: {faults}\n"
         solved, simulated = (1 - json.loads(self.nines(f"run it.yaml --format json {method}", text))["metrics"]
                              ["capability.start-process-instance.uptime"]["value"] for method in ("--method exact", "--replications 1000"))
