@@ -23,7 +23,7 @@ class Changes(Case):
 class StorageInTwoRegions(Case):
     def downtime(self, nodes):
         self.write("values.yaml", {"global": {"multiregion": {"regions": 2}}, "elasticsearch": {"master": {"replicaCount": nodes}},
-                                   "zeebe": {"clusterSize": 8, "partitionCount": 8, "replicationFactor": 4, "pvcSize": "4Gi",
+                                   "zeebe": {"clusterSize": 8, "partitionCount": 8, "replicationFactor": 4, "pvcSize": "2300Mi",
                                              "resources": {"limits": {"memory": "4Gi"}}}})
         return 100 - float(re.search(r"Availability ([\d.]+) %", self.nines("run values.yaml --method exact", (0, 5)))[1])
 
