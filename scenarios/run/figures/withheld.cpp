@@ -113,6 +113,7 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, std::
 }
 
 void weigh_problems(const Scenario& scenario, const world::Options& world, analysis::Report& report) {
+  if (report.raised.empty()) return;
   analysis::Metrics weighed = report.metrics;
   weigh_problems(scenario, world, report.raised, weighed);
   analysis::Metrics changed;
