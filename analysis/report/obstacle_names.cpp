@@ -44,6 +44,7 @@ constexpr NamedSubject obstacle_subjects[] = {{"groups", "the product has only o
 
 // These follow "not supported:".
 constexpr NamedSubject unsupported_subjects[] = {{"arm", "Arm processors"},
+                                                 {"machine_type", "an unknown machine type"},
                                                  {"iops", "disks with so few IOPS"},
                                                  {"election_timeout", "such a short election timeout"},
                                                  {"round_trip", "such long round trips"},

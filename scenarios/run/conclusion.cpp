@@ -129,6 +129,7 @@ std::vector<Alarm> alarms_of_design(const Scenario& scenario, const world::Optio
   for (Alarm& alarm : pod_alarms(scenario, world)) alarms.push_back(std::move(alarm));
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c) {
     for (Alarm& alarm : support_alarms(scenario, world, c)) alarms.push_back(std::move(alarm));
+    if (has_unknown_capacity(scenario, scenario.clusters[c])) continue;
     std::optional<Alarm> capacity = capacity_threshold(scenario, world, c);
     if (!capacity) capacity = capacity_by_split(scenario, world, c);
     if (capacity) alarms.push_back(std::move(*capacity));
@@ -158,7 +159,11 @@ void conclude_report(const Scenario& scenario, const world::Options& world, cons
   for (Alarm& alarm : alarms_of_design(scenario, world)) raise_alarm(std::move(alarm), report);
   raise_disagreements(report);
   raise_unrest(scenario, world, report);
-  for (Alarm& alarm : analysis::load_alarms(report)) raise_alarm(with_baseline_named(std::move(alarm), scenario), report);
+  for (Alarm& alarm : analysis::load_alarms(report)) {
+    const auto cluster = std::ranges::find(scenario.clusters, alarm.cluster, &Cluster::name);
+    if (cluster == scenario.clusters.end() || !has_unknown_capacity(scenario, *cluster))
+      raise_alarm(with_baseline_named(std::move(alarm), scenario), report);
+  }
   weigh_problems(scenario, world, report);
 }
 

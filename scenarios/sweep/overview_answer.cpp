@@ -3,6 +3,7 @@
 #include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/whole_and_parts.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/sweep/overview.hpp"
 
 #include <algorithm>
@@ -33,6 +34,11 @@
 
 namespace nines::scenarios {
 namespace {
+
+bool has_unknown_machines(const Space& space, std::uint64_t point) {
+  const std::optional<Scenario> scenario = space.without_trace(point).value_or(std::nullopt);
+  return scenario && std::ranges::any_of(scenario->topology.pools, has_unknown_type);
+}
 
 // Two best points whose conditions differ only by one step along `axis`, and whose choices differ.
 struct ChangeOfChoice {
@@ -269,7 +275,9 @@ void Overview::add_alarms(analysis::ShortAnswer& answer) const {
     if (others > 0)
       text += fmt::format(" ({}{} of this kind)", alarms_.size() == most_missed ? "at least " : "", analysis::counted(others, "more alarms"));
     // A board says why a design is ruled out, but not why it has no figures.
-    const auto topic = alarm.kind == analysis::Alarm::Kind::unsolved ? analysis::AnswerLine::Topic::other : analysis::AnswerLine::Topic::other_design;
+    const bool lacks_figures =
+        alarm.kind == analysis::Alarm::Kind::unsolved || (alarm.kind == analysis::Alarm::Kind::unsupported && has_unknown_machines(*space_, point));
+    const auto topic = lacks_figures ? analysis::AnswerLine::Topic::other : analysis::AnswerLine::Topic::other_design;
     if (pick_)
       answer.lines.push_back({"Alarm", std::move(text), analysis::AnswerLine::Mark::open, topic});
     else

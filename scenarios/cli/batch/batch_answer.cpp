@@ -152,14 +152,15 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
   const auto& [name, index] = file.parts.front();
   const auto loaded = load(name, embedded_catalogs(), options.settings, Wanted::scenario, all.texts[index], attachments);
   if (!loaded) return {file.path, Exit::scenario_invalid, loaded.error().errors};
-  const Request request = request_of_run(options);
+  const Arguments arguments = with_usual_method(options, loaded->source->scenario());
+  const Request request = request_of_run(arguments);
   const Evaluation evaluation = Evaluator().evaluate(*loaded->source, request);
   if (!evaluation.refusal().empty()) {
     const std::string what = fmt::format("the {} method cannot handle this scenario: {}. Use --method auto to simulate it", word(request.method),
                                          evaluation.refusal().front().what);
     return {file.path, Exit::scenario_invalid, {{{name}, what}}};
   }
-  analysis::Report report = report_of_run(evaluation, *loaded->source, options);
+  analysis::Report report = report_of_run(evaluation, *loaded->source, arguments);
   BatchAnswer answer{.path = file.path, .exit = exit_of_run(evaluation), .from = report.provenance, .json = analysis::json(report)};
   answer.is_cut_short = evaluation.stop() == Stop::max_time;
   answer.product = distinct_of_clusters(report.subject, [](const auto& cluster) { return cluster.words.name; });

@@ -29,6 +29,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/logs/incident_log.hpp"
@@ -278,8 +279,9 @@ CheckedDesign check_design(const Scenario& scenario) {
   std::vector<analysis::Alarm> alarms = alarms_of_design(scenario, evaluation.world());
   const auto said = [&](double per_s, std::size_t c) { return analysis::carried_said(per_s, command_bytes_of(scenario.clusters[c])); };
   for (std::size_t c = 0; c < scenario.clusters.size(); ++c)
-    if (const double load = demand_of(scenario.clusters[c]);
-        load > 0 && evaluation.capacity(c) < load && !analysis::has_conditional_capacity(alarms, scenario.clusters[c].name))
+    if (const double load = demand_of(scenario.clusters[c]); load > 0 && evaluation.capacity(c) < load &&
+                                                             !has_unknown_capacity(scenario, scenario.clusters[c]) &&
+                                                             !analysis::has_conditional_capacity(alarms, scenario.clusters[c].name))
       alarms.push_back({analysis::Alarm::Kind::too_small, scenario.clusters[c].name,
                         fmt::format("The cluster is too small, and sustains only {} of the required {}.", said(evaluation.capacity(c), c), said(load, c))});
   std::vector<analysis::Expectation> judged = evaluation.check(lines);

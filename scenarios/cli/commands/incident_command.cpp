@@ -20,6 +20,7 @@
 #include "scenarios/incident/incident.hpp"
 #include "scenarios/incident/incident_pair.hpp"
 #include "scenarios/incident/incident_report.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/run/source/stored_texts.hpp"
 #include "scenarios/schema/scaling.hpp"
 
@@ -62,6 +63,11 @@ Exit complete_incident(const Arguments& arguments, Loaded& loaded, Incident& inc
   }
   if (!has_load(incident)) {
     log_error("an incident needs a load. Add --rate 100/s or --clients 200, or set 'load' in the scenario " + shown(arguments.operands.front()));
+    return Exit::scenario_invalid;
+  }
+  const auto is_unknown = [&](const Cluster& cluster) { return has_unknown_capacity(loaded.scenario, cluster); };
+  if (std::ranges::any_of(loaded.scenario.clusters, is_unknown)) {
+    log_error("an incident needs the size of the machines. Correct their type, or give their node pool 'cores' and 'memory'");
     return Exit::scenario_invalid;
   }
   if (scales(incident.member_steps)) loaded.scenario = with_room_for(incident.member_steps, loaded.scenario);

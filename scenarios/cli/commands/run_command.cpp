@@ -126,6 +126,7 @@ Exit run_scenario(const Arguments& typed) {
   if (!loaded) return loaded.error();
   if (!typed.observed.log.empty()) return answer_period(arguments, *loaded->source);
   const Scenario& scenario = loaded->scenario;
+  arguments = with_usual_method(std::move(arguments), scenario);
   if (const Exit written = write_helm_option(arguments, scenario, loaded->source->catalogs()); written != Exit::fine) return written;
 
   listen_to_signals();

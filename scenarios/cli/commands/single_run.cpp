@@ -9,6 +9,8 @@
 #include "scenarios/import/from.hpp"
 #include "scenarios/run/effort.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/run/translate/unrest.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -38,6 +40,17 @@ Arguments with_chosen_method(Arguments arguments, const Evaluation& evaluation) 
 }
 
 }  // namespace
+
+Arguments with_usual_method(Arguments arguments, const Scenario& scenario) {
+  const Simulation& simulation = scenario.simulation;
+  const bool is_length_given = simulation.years_given || simulation.replications_given || arguments.only_replication || arguments.relative_error;
+  if (arguments.method || is_length_given) return arguments;
+  analysis::Provenance planned;
+  planned.years = simulation.years * simulation.replications;
+  planned.seed = simulation.seed;
+  if (short_simulation_alarm(to_world(scenario), planned)) arguments.method = Method::automatic;
+  return arguments;
+}
 
 Request request_of_run(const Arguments& arguments) {
   constexpr std::uint64_t most_replications = 10'000'000;  // The same limit as in the schema of scenarios.

@@ -7,6 +7,8 @@
 
 namespace nines::scenarios {
 
+// Chooses --method auto if the user has chosen neither a method nor a length, and a simulation would miss most elections.
+Arguments with_usual_method(Arguments arguments, const Scenario& scenario);
 Request request_of_run(const Arguments& arguments);
 analysis::Report report_of_run(const Evaluation& evaluation, const Source& source, const Arguments& arguments);  // With its provenance.
 Exit exit_of_run(const Evaluation& evaluation);

@@ -26,6 +26,7 @@
 #include "scenarios/cli/sweep/sweep_gates.hpp"
 #include "scenarios/cli/view.hpp"
 #include "scenarios/compare/gate_answer.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/schema/rewrite.hpp"
 #include "scenarios/sweep/axis_words.hpp"
 #include "scenarios/sweep/conditions.hpp"
@@ -153,6 +154,11 @@ Exit write_headline_design(const Arguments& arguments, const SweepSetup& setup, 
               (is_judged ? ": no design has figures, so none is written"
                          : ": the answer names no design. Choose one with --only, or add expectations, such as --set 'expect=uptime.all >= 99.99%'"));
     return is_judged ? Exit::expectation_undecided : Exit::usage;
+  }
+  const std::optional<Scenario> design = space.without_trace(*point).value_or(std::nullopt);
+  if (design && std::ranges::any_of(design->topology.pools, has_unknown_type)) {
+    log_error("the closest design has an unknown machine type, so it is not written");
+    return Exit::expectation_failed;
   }
   const std::vector<Setting> settings = written_settings(setup.loaded.source, space, overview, *point);
   const bool fits = overview.verdict_of_fit() == Verdict::passed;

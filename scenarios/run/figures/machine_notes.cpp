@@ -25,16 +25,25 @@ std::vector<std::string> baselines_said(const std::vector<NodePool>& pools) {
 
 }  // namespace
 
+bool has_unknown_type(const NodePool& pool) { return !pool.type.empty() && !has_known_cores(pool); }
+
+bool has_unknown_capacity(const Scenario& scenario, const Cluster& cluster) {
+  return std::ranges::any_of(scenario.topology.pools, [&](const NodePool& pool) {
+    const auto is_storage_here = [&](const Component& one) { return one.spec.name == "secondaryStorage" && one.node_pool == pool.name; };
+    return has_unknown_type(pool) && (std::ranges::count(cluster.pools, pool.name) > 0 || std::ranges::any_of(cluster.components, is_storage_here));
+  });
+}
+
 std::vector<analysis::Alarm> unknown_machine_alarms(const Scenario& scenario) {
   std::vector<analysis::Alarm> alarms;
   std::set<std::string> seen;
   for (const NodePool& pool : scenario.topology.pools) {
-    if (pool.type.empty() || has_known_cores(pool) || !seen.insert(pool.type).second) continue;
+    if (!has_unknown_type(pool) || !seen.insert(pool.type).second) continue;
     Wording words = unknown_machine_said(pool.type, "");
     // The scenario's warning states the same fact, and may also name a similar type.
     for (const Error& warning : scenario.warnings)
       if (warning.parts().fact == words.fact) words = warning.parts();
-    alarms.push_back(analysis::worded_alarm(analysis::Alarm::Kind::conditional, "", words + ".", {unknown_machine_subject}));
+    alarms.push_back(analysis::worded_alarm(analysis::Alarm::Kind::unsupported, "", words + ".", {unknown_machine_subject}));
   }
   return alarms;
 }

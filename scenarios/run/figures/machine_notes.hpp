@@ -11,7 +11,12 @@ namespace nines::scenarios {
 
 inline constexpr const char* unknown_machine_subject = "machine_type";
 
-// One alarm for each type whose size is only a default. The figures hold if the real machines are as large.
+// Whether the pool names a type that nothing defines, and gives no size of its own.
+bool has_unknown_type(const NodePool& pool);
+// Whether the brokers or the secondary storage of the cluster run on such a pool. Its throughput is then not known.
+bool has_unknown_capacity(const Scenario& scenario, const Cluster& cluster);
+
+// One alarm for each such type. It rules the design out.
 std::vector<analysis::Alarm> unknown_machine_alarms(const Scenario& scenario);
 
 // One sentence for each burstable type, which says how much of its CPU the figures count.

@@ -1,6 +1,7 @@
 #include "scenarios/run/figures/withheld.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -11,6 +12,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/workload/carried.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
@@ -61,16 +63,29 @@ bool affects(Harm harm, const Metric& metric) {
   return false;
 }
 
+// Under a load, the size also decides which requests succeed, and whether a fault overloads the cluster.
+bool needs_machine_size(const Metric& metric, double demand_per_s) {
+  const analysis::KnownMetric* known = analysis::known_metric(metric);
+  if (known == nullptr) return false;
+  const std::string_view name = analysis::without_cluster(metric);
+  if (known->section == "load" || name.starts_with("machine.") || name == named::rebuild) return true;
+  return demand_per_s > 0 && (is_of_requests(name) || (known->section == "losses" && is_of_recovery(name, *known)));
+}
+
 // The figures of the whole scenario depend on every cluster. The first problem that affects a figure is its reason.
-void withhold(Harm harm, const std::string& cluster, const std::string& reason, analysis::Metrics& metrics) {
+void withhold_if(const std::function<bool(const Metric&)>& is_affected, const std::string& cluster, const std::string& reason, analysis::Metrics& metrics) {
   for (Metric& metric : metrics) {
-    if (is_withheld(metric) || (!metric.cluster.empty() && metric.cluster != cluster) || !affects(harm, metric)) continue;
+    if (is_withheld(metric) || (!metric.cluster.empty() && metric.cluster != cluster) || !is_affected(metric)) continue;
     Metric absent = analysis::without_figure(metric.name, metric.unit, "not known, because " + reason);
     absent.origin = analysis::Origin::withheld;
     absent.detail = absent.method;  // Sweeps store one method for all designs, but the detail of each.
     absent.cluster = metric.cluster;
     metric = std::move(absent);
   }
+}
+
+void withhold(Harm harm, const std::string& cluster, const std::string& reason, analysis::Metrics& metrics) {
+  withhold_if(std::bind_front(affects, harm), cluster, reason, metrics);
 }
 
 // No more requests succeed than the cluster sustains. Far fewer may, because requests that time out have used up capacity.
@@ -103,6 +118,8 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, std::
       }
     }
     const double demand_per_s = demand_of(scenario.clusters[c]);
+    if (has_unknown_capacity(scenario, scenario.clusters[c]))
+      withhold_if([&](const Metric& metric) { return needs_machine_size(metric, demand_per_s); }, cluster, "the machine type is unknown", metrics);
     // The figures already include the requests that fail because a broker is slow.
     if (has(Alarm::Kind::often_overloaded) && workload::carried(deployment_of(scenario, world, c), demand_per_s) != workload::Carried::always)
       withhold(Harm::overload, cluster, "the cluster is often overloaded", metrics);

@@ -52,7 +52,7 @@ bool has_known_cores(const NodePool& pool) { return !pool.machine.name.empty() |
 
 Wording unknown_machine_said(const std::string& type, const std::string& similar) {
   return "'" + analysis::plain(type) + "' is not a known machine type" + as_hint(similar.empty() ? "" : " (did you mean '" + similar + "'?)") +
-         ", so the figures assume the 4 vCPUs of an m6i.xlarge" +
+         ", so the figures that need its size or price are missing" +
          as_hint(". Give its node pool 'cores', 'memory' and 'price', or define the type under topology.machines");
 }
 

@@ -65,6 +65,7 @@ PROBLEMS = {
     "catch_up": ("etcd", ["cluster.profile=consul-1", "cluster.state=4GiB", "cluster.load={appends: 10/s}"], ["cluster.load={appends: 1000/s}"], SERVICE),
     "updates": ("etcd", ["operations.upgrades={every: 7days, pause: 4h}"], ["operations.upgrades.every=6h"], ["uptime.all"]),
     "requests": ("camunda", ["cluster.load={processInstances: 20/s}"], ["cluster.flowControl.requests.fixed=1"], [*REQUESTS, "demand_met"]),
+    "machine_type": ("camunda", [], [POOL + "type=x9.huge"], [*REQUESTS, "demand_met", "throughput.*", "latency.*", "loss.zone.seconds"]),
     "too_small": ("camunda", [], ["cluster.load={processInstances: 2000/s}"], [*REQUESTS, "demand_met"]),
     "often_overloaded": ("camunda", [POOL + "type=m6i.large"], ["cluster.load={processInstances: 170/s}"], [*REQUESTS, "demand_met"]),
 }
@@ -157,6 +158,24 @@ class AlarmLaw(unittest.TestCase):
         self.assertGreater(metrics["a.uptime.all"]["value"], 0.99)
         self.assertIsNone(metrics["b.uptime.all"]["value"])
         self.assertIsNone(metrics["capability.reach-every-cluster.uptime"]["value"])
+
+    def test_an_unknown_machine_type_never_wins_and_is_never_written(self):
+        self.write("camunda")
+        expect = "--set=expect=[uptime.all >= 99%]"
+        done = self.nines("sweep", "law.yaml", "--vary", "machine=m6i.lrage,m6i.2xlarge", expect, "--write", "best.yaml")
+        self.assertIn("did you mean 'm6i.large'?", " ".join(done.stdout.split()))
+        self.assertIn("type: m6i.2xlarge", (self.folder / "best.yaml").read_text())
+        (self.folder / "typo.yaml").write_text((self.folder / "law.yaml").read_text().replace("m6i.2xlarge", "m6i.lrage"))
+        for words, code in ((["sweep", "--vary", "brokers=3,6", expect, "--write", "none.yaml"], 4), (["advise", "--write", "none.yaml"], 3),
+                            (["incident"], 3), (["validate"], 4)):
+            self.assertEqual(self.nines(words[0], "typo.yaml", *words[1:]).returncode, code, words)
+        self.assertFalse((self.folder / "none.yaml").exists())
+
+    def test_run_solves_a_design_whose_simulation_would_be_too_short(self):
+        quiet = "cluster: {profile: cockroachdb, brokers: 3, partitions: 3, replication: 3, load: {appends: 0.2/s}}"
+        usual, solved = (self.answer(quiet, [], method) for method in ((), ("--method", "auto")))
+        self.assertEqual(usual["metrics"]["uptime.all"], solved["metrics"]["uptime.all"])
+        self.assertNotIn("unsolved", [alarm["kind"] for alarm in usual["alarms"]])
 
     def test_no_more_requests_succeed_than_a_cluster_sustains(self):
         dice = random.Random(1)

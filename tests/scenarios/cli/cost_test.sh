@@ -118,10 +118,10 @@ grep -v '^cost' out >with
 # If a price is missing, more replications cannot decide an expectation of the cost. The run must end at once, and not at --max-time.
 begun=$(date +%s)
 expect 7 "a limit on a price that is missing" "$NINES" run golden.yaml -q --replications 3 --max-time 60s --set topology.nodePools.nodes.type=m6i.8xlarge \
-  --set "expect=[cost.month <= 2000 USD/month]"
+  --set topology.nodePools.nodes.cores=32 --set "expect=[cost.month <= 2000 USD/month]"
 [ $(($(date +%s) - begun)) -lt 30 ] || fail "a run that waits for a price"
 expect 4 "a limit that the other prices break" "$NINES" run golden.yaml -q --replications 3 --set topology.nodePools.nodes.type=m6i.8xlarge \
-  --set "expect=[cost.month <= 300 USD]"
+  --set topology.nodePools.nodes.cores=32 --set "expect=[cost.month <= 300 USD]"
 expect 0 "the same costs in euros" "$NINES" run golden.yaml -q --replications 3 --currency EUR --set "expect=[cost.month <= 1300 USD]" --format csv
 says out "cost.month,1097."
 expect 0 "and is the same run without prices" "$NINES" run golden.yaml -q --replications 3 --format csv --set catalogs.prices=none

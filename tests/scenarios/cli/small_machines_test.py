@@ -36,10 +36,10 @@ class SmallMachines(unittest.TestCase):
         compute = json.loads(self.run_exact("--format", "json"))["metrics"]["cost.compute"]["value"]
         self.assertAlmostEqual(compute, 730 * (2 * 0.204 + 0.0216), places=2)
 
-    def test_an_unknown_type_raises_an_alarm_and_changes_no_exit_code(self):
-        said = self.run_exact(*UNKNOWN, "--enforce")
+    def test_an_unknown_type_rules_the_design_out(self):
+        said = self.run_exact(*UNKNOWN, code=4)
         self.assertRegex(said, r"! 'x9.tiny' is not a known machine type.* Cost at least .*no price for x9.tiny")
-        swept = self.nines("sweep", *UNKNOWN, "--vary", "load=100/s,200/s", "--method", "exact")
+        swept = self.nines("sweep", *UNKNOWN, "--vary", "load=100/s,200/s", "--method", "exact", code=4)
         self.assertEqual(swept.count("not a known machine type"), 1)
 
     def test_the_verdict_names_its_reason_and_fails(self):

@@ -23,16 +23,19 @@ Scenario with_pool(std::vector<Setting> settings) {
   return Source::open("etcd-three-zones", settings).value().scenario();
 }
 
-TEST(MachineNotes, AnUnknownTypeRaisesAnAlarmThatRulesNothingOut) {
+TEST(MachineNotes, AnUnknownTypeRulesTheDesignOut) {
   const std::vector<analysis::Alarm> alarms = unknown_machine_alarms(with_pool({{"type", "t3.smal"}}));
   ASSERT_EQ(alarms.size(), 1U);
-  EXPECT_EQ(alarms[0].kind, analysis::Alarm::Kind::conditional);
-  EXPECT_EQ(alarms[0].parts().fact, "'t3.smal' is not a known machine type, so the figures assume the 4 vCPUs of an m6i.xlarge.");
+  EXPECT_EQ(alarms[0].kind, analysis::Alarm::Kind::unsupported);
+  EXPECT_EQ(alarms[0].parts().fact, "'t3.smal' is not a known machine type, so the figures that need its size or price are missing.");
   EXPECT_THAT(alarms[0].text, HasSubstr("did you mean 't3.small'?"));
   EXPECT_THAT(alarms[0].text, HasSubstr("'cores', 'memory' and 'price'"));
 }
 
 TEST(MachineNotes, OnlyASizeEndsThatAlarm) {
+  const Scenario unknown = with_pool({{"type", "x9.huge"}}), sized = with_pool({{"type", "x9.huge"}, {"cores", "2"}});
+  EXPECT_TRUE(has_unknown_capacity(unknown, unknown.clusters[0]));
+  EXPECT_FALSE(has_unknown_capacity(sized, sized.clusters[0]));
   EXPECT_THAT(unknown_machine_alarms(with_pool({{"type", "x9.huge"}, {"cores", "2"}})), IsEmpty());
   EXPECT_EQ(unknown_machine_alarms(with_pool({{"type", "x9.huge"}, {"price", "9 USD/month"}})).size(), 1U);
   for (const MachineType& type : embedded_catalogs().machines)
