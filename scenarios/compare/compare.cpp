@@ -135,6 +135,8 @@ std::optional<std::vector<analysis::Choice>> choices(const std::vector<Line>& li
     const Metric *cost = line.cost(named::cost_month), *downtime = line.find(named::downtime);
     if (cost == nullptr || !cost->value)
       why_not = line.name + " has no bill" + as_hint(": 'catalogs: {prices: ...}' names a price catalogue");
+    else if (!line.judged->unbilled.empty())
+      why_not = "the bill of " + line.name + " leaves out " + analysis::listed(line.judged->unbilled);
     else if (downtime == nullptr || !downtime->value)
       why_not = line.name + " has no downtime to compare";
     if (!why_not.text.empty()) return std::nullopt;
@@ -242,6 +244,13 @@ std::optional<RankedPair> ranked_pair(const Line& one, const Line& other) {
   return RankedPair{(first_wins ? one : other).name, (first_wins ? other : one).name, *ranking};
 }
 
+// One line for each design: that of its cluster with the most downtime.
+std::vector<Line> worst_clusters(std::vector<Line> lines) {
+  std::erase_if(lines, [](const Line& line) { return line.find(named::downtime) != line.judged->down; });
+  for (Line& line : lines) line.name = line.side->name;
+  return lines;
+}
+
 // Each design against the one with which the answer compares it. Without prices, that is the one before it.
 std::vector<RankedPair> rankings_of(const std::vector<Line>& lines) {
   std::vector<RankedPair> pairs;
@@ -308,7 +317,9 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   const bool head_is_better = more.high && *more.high < 0, base_is_better = more.low && *more.low > 0;
   const Metric *paid = base.cost(named::cost_month), *pays = head.cost(named::cost_month);
   std::optional<double> dearer;  // How much more HEAD costs a month than BASE.
-  if (paid != nullptr && pays != nullptr && paid->value && pays->value && paid->unit == pays->unit) dearer = *pays->value - *paid->value;
+  const bool has_same_items = base.judged->unbilled.empty() && head.judged->unbilled.empty();
+  if (has_same_items && paid != nullptr && pays != nullptr && paid->value && pays->value && paid->unit == pays->unit)
+    dearer = *pays->value - *paid->value;
   const std::string money = pays == nullptr ? std::string() : money_of(*pays);
   if (are_down_alike(*was, *is) || (!head_is_better && !base_is_better)) {
     std::string sentence = more.value && *more.value == 0 ? "Both have the same downtime"
@@ -506,7 +517,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
     for (const std::string& prefix : own)
       lines.push_back({answers[i].name + (prefix.empty() ? "" : " " + prefix.substr(0, prefix.size() - 1)), prefix, &answers[i], &decision.of(answers[i])});
   }
-  const std::vector<RankedPair> rankings = rankings_of(lines);
+  const std::vector<RankedPair> rankings = rankings_of(worst_clusters(lines));
   const bool names_one = (has_verdicts(decision) || decision.is_by_total) && decision.kind != Decision::Kind::unlike;
   const std::string choice = names_one ? analysis::plain(decision.headline(decision.sides.front().side->name) + ". " + decision.reason) : "";
   book.answer = answer_of(lines, rankings, choice);

@@ -18,6 +18,7 @@
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "scenarios/run/bill/bill_of.hpp"
 #include "scenarios/run/bill/yearly_total.hpp"
 #include "scenarios/run/figures/design_scope.hpp"
 #include "scenarios/run/figures/expect.hpp"
@@ -92,6 +93,24 @@ bool have_comparable_bills(const std::vector<JudgedSide>& all) {
     units.insert(find(one.metrics, analysis::named::cost_month)->unit);
   }
   return units.size() == 1;
+}
+
+// Only designs that are not ruled out are rivals.
+void find_unbilled_items(std::vector<JudgedSide>& all) {
+  std::vector<std::pair<JudgedSide*, std::vector<std::string>>> bills;  // With the items that each leaves out.
+  for (JudgedSide& one : all) {
+    if (one.side->scenario == nullptr || !one.cost || one.verdict.is_ruled_out()) continue;
+    if (const Result<Priced> priced = bill_of(*one.side->scenario)) bills.emplace_back(&one, priced->left_out);
+  }
+  for (const auto& [one, left_out] : bills)
+    for (const std::string& item : left_out)
+      if (std::ranges::any_of(bills, [&](const auto& other) { return std::ranges::count(other.second, item) == 0; })) one->unbilled.push_back(item);
+}
+
+// Null if all bills cover the same items.
+const JudgedSide* with_smaller_bill(const std::vector<JudgedSide>& all) {
+  const auto found = std::ranges::find_if(all, [](const JudgedSide& one) { return !one.unbilled.empty(); });
+  return found == all.end() ? nullptr : &*found;
 }
 
 bool cost_the_same(const JudgedSide& one, const JudgedSide& other) {
@@ -230,6 +249,10 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
   } else if (!decision.has_one_load || !decision.has_same_requirements) {
     decision.kind = Decision::Kind::unlike;
     decision.reason = "Each design is judged on its own terms, so none is recommended.";
+  } else if (const JudgedSide* smaller = with_smaller_bill(all)) {
+    decision.kind = Decision::Kind::unlike;
+    decision.reason = fmt::format("The bill of {} leaves out {}, so no design is recommended. Describe the same items in each scenario.",
+                                  smaller->side->name, analysis::listed(smaller->unbilled));
   } else if (const JudgedSide* checked = rival_with_checked_storage(all)) {
     decision.kind = Decision::Kind::unlike;
     decision.has_same_requirements = false;
@@ -276,6 +299,7 @@ const JudgedSide& Decision::of(const Side& side) const {
 
 std::string Decision::headline(const std::string& first) const {
   if (kind == Kind::recommended || kind == Kind::most_available) return sides.front().standing + ": " + first;
+  if (kind == Kind::unlike && has_one_load && has_same_requirements) return "The bills cover different items";
   if (kind == Kind::unlike) return has_one_load ? "The designs have different requirements" : "The designs have different loads";
   if (kind == Kind::tie) return "No design is measurably the most available";
   if (sides.front().requirements.empty()) return "No design works as described";
@@ -292,11 +316,12 @@ Decision decide(const std::vector<Side>& sides) {
   for (const auto& [from, rate] : rates)
     decision.exchange += fmt::format("{}Prices in {} are converted at {:.4g} {}.", decision.exchange.empty() ? "" : " ", from, rate,
                                      payer != nullptr ? payer->costs.currency : "");
+  find_unbilled_items(all);
   decision.has_one_downtime_cost = std::ranges::all_of(sides, [&](const Side& side) { return have_same_terms(side, sides.front()); });
   KnownOfAll known{.price = have_comparable_bills(all),
                    .requirements = std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return !one.requirements.empty(); })};
-  known.total =
-      known.price && decision.has_one_downtime_cost && std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return one.total.has_value(); });
+  known.total = known.price && with_smaller_bill(all) == nullptr && decision.has_one_downtime_cost &&
+                std::all_of(all.begin(), all.end(), [](const JudgedSide& one) { return one.total.has_value(); });
   std::stable_sort(all.begin(), all.end(), [&](const JudgedSide& a, const JudgedSide& b) { return rank_of(a, known) < rank_of(b, known); });
   decision.is_by_total = known.total;
   decision.has_one_load = all_agree(all, load_of);

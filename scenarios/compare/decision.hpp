@@ -21,6 +21,7 @@ struct JudgedSide {
   std::optional<double> cost{}, total{};  // cost.month and cost.total_year.
   std::string standing{};                 // Only of the first design: "Recommended", "Closest".
   analysis::Metrics metrics{};            // Those of the side, with all money in the currency of the comparison.
+  std::vector<std::string> unbilled{};    // The items that its bill leaves out, although the bill of a rival has them.
 };
 
 struct Decision {

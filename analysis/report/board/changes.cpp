@@ -245,6 +245,9 @@ std::string base_said(const Design& base, const Design& design) {
   return phrases.size() < base.keys.size() ? "with " + listed(phrases) : base.label;
 }
 
+// The price of a design that cannot work says nothing about the price of a change.
+bool can_work(const Design& design) { return design.verdict.kind != DesignVerdict::Kind::cannot_work; }
+
 // The cheaper design that this one extends: the most similar one, and of those the best.
 const Design* base_of(const Design& design, const Shown& shown) {
   const auto rank = [&](const Design* other) {
@@ -256,7 +259,7 @@ const Design* base_of(const Design& design, const Shown& shown) {
   const Design* best = nullptr;
   for (const Design* other : shown) {
     const bool is_cheaper = price_of(*other) && price_of(*other) < price_of(design);
-    if (!is_cheaper || other->conditions != design.conditions) continue;
+    if (!is_cheaper || other->conditions != design.conditions || !can_work(*other)) continue;
     if (best == nullptr || rank(other) < rank(best)) best = other;
   }
   return best;
@@ -346,12 +349,13 @@ std::string effect_said(const Design& from, const Design& to, std::span<const st
   std::string balance = balance_said(Changes(from, to, varied));
   const auto was = price_of(from), is = price_of(to);
   if (!was || !is || *was == *is || currency_of(from) != currency_of(to)) return balance;
+  if (!can_work(from) || !can_work(to)) return balance;
   return "costs " + cost_difference(from, to).words + " per month. It " + balance;
 }
 
 std::optional<Step> step_to(const Design& design, const Design* base, const Shown& shown,
                             std::span<const std::string> varied) {
-  if (base == nullptr) base = base_of(design, shown);
+  if (base == nullptr || !can_work(*base)) base = base_of(design, shown);
   if (base == nullptr) return std::nullopt;
   const double cost = price_of(design).value_or(0) - price_of(*base).value_or(0);
   if (cost <= 0) return std::nullopt;

@@ -76,7 +76,8 @@ class SweepBoard {
     if (rest.empty()) return {};
     // An axis is explained at the design that a reader is most likely to take.
     const bool is_pick_safe = overview_.pick() && (has_conditions_ || is_pick_safe_);
-    const std::uint64_t anchor = named.empty() ? rest.front() : is_pick_safe ? named.front() : named.back();
+    const bool has_baseline = !named.empty() && !(has_conditions_ && is_pick_broken_);
+    const std::uint64_t anchor = !has_baseline ? rest.front() : is_pick_safe ? named.front() : named.back();
     read(rows, anchor, named, rest);
 
     const std::vector<AxisEffect> effects = effects_at(anchor);
@@ -128,9 +129,11 @@ class SweepBoard {
     others_.add({static_cast<double>(kind), cost}, row.point);
     dearest_.add({-cost, down}, row.point);
     const bool is_safe = kind <= Kind::undecided && analysis::board::survives_zone(row.metrics);
-    if (has_conditions_ && overview_.is_best(row.point)) shortlist_.add({}, row.point);
+    if (has_conditions_ && overview_.is_best(row.point))
+      shortlist_.add({kind == Kind::cannot_work ? 1 : 0, 0}, row.point);
     if (!has_conditions_ && overview_.is_on_shortlist(row.point))
       shortlist_.add({is_safe ? 0 : 1, cost}, row.point);
+    if (overview_.pick() && overview_.pick()->point == row.point) is_pick_broken_ = kind == Kind::cannot_work;
     if (row.metrics.empty()) return;
     const std::vector<std::size_t> at = space_.coordinates(row.point);
     for (std::size_t axis = 0; axis < axes_; ++axis)
@@ -302,7 +305,7 @@ class SweepBoard {
   AxisWords words_;
   std::string cluster_;
   std::vector<std::string> varied_;
-  bool has_conditions_, is_pick_safe_ = false;
+  bool has_conditions_, is_pick_safe_ = false, is_pick_broken_ = false;
   std::size_t most_rows_, axes_ = 0;        // Repeats are no axis.
   std::uint64_t repeats_ = 1, repeat_ = 0;  // Only the points of one repeat count.
   std::uint64_t designs_ = 0;
