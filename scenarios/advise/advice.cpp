@@ -475,11 +475,13 @@ void Adviser::add_reasons(Advice& advice) {
     advice.warnings = plan_warnings(advice);
   }
   advice.alternatives = reasons.alternatives(choice);
-  advice.alternatives.insert(advice.alternatives.begin() + 1, other_platforms_.begin(), other_platforms_.end());
-  if (std::optional<Alternative> relational = advice.fits ? with_relational_storage(choice) : std::nullopt) {
-    advice.reasons.push_back(reasons.on_other_storage(choice, *relational));
-    advice.alternatives.push_back(std::move(*relational));
+  std::vector<Alternative> others;
+  for (const Alternative& other : runners_up_) {
+    if (other.kind == Alternative::Kind::storage) advice.reasons.push_back(reasons.on_other_storage(choice, other));
+    // Where the release supports no database, both searches find the same design.
+    if (std::ranges::count(advice.alternatives, other.scenario, &Alternative::scenario) == 0) others.push_back(other);
   }
+  advice.alternatives.insert(advice.alternatives.begin() + 1, others.begin(), others.end());
   advice.slowly_rebuilt = advice.fits ? slowly_rebuilt(choice) : std::nullopt;
   if (advice.slowly_rebuilt) advice.reasons.push_back(slower_rebuild_reason(advice));
   advice.tiered = with_tiered_storage(choice);

@@ -166,12 +166,12 @@ class Adviser {
   Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space, std::shared_ptr<PriceList> prices,
           std::map<std::size_t, Availability> solutions, const Options& options);
 
-  // Like of(), for Needs::platform and without a look at later years.
+  // Like of(), for Needs::platform and Needs::prefers_database, and without a look at later years.
   static Result<std::unique_ptr<Adviser>> for_one_load(const Needs& given, const Catalogs& catalogs, const Options& options);
   // Implemented in plan/searches.cpp.
   static Result<Needs> of_first_year(Needs needs, const Catalogs& catalogs, const Options& options);
   static Result<std::unique_ptr<Adviser>> for_first_year(Needs& needs, const Catalogs& catalogs, const Options& options);
-  std::optional<Alternative> best_of_platform();
+  std::optional<Alternative> best_design();
   std::vector<Claim> limits_of_load(const Candidate& design);
   std::vector<Claim> limits_of(const Candidate& design);
   std::optional<PlannedYear> year_after(const PlannedYear& before) const;
@@ -242,8 +242,7 @@ class Adviser {
   std::optional<double> hourly_;                       // The cost of an hour of downtime in the bill's currency, if the yearly total decides.
   std::vector<Candidate> weighed_;                     // The designs among which the total has decided.
   std::vector<Candidate> with_smaller_disks_;          // The same of the searches before the disks were enlarged.
-  std::vector<Alternative> other_platforms_;
-  std::optional<Alternative> with_relational_storage(const Candidate& choice) const;
+  std::vector<Alternative> runners_up_;                // The best designs of the searches for other platforms and another storage.
   // Implemented in plan/rebuild.cpp.
   bool can_rebuild_in_time();
   std::optional<Candidate> without_rebuild_limit(const Judge::Among& among);  // It has no availability.

@@ -21,6 +21,7 @@
 #include "scenarios/advise/answer/advice_total.hpp"
 #include "scenarios/advise/claims/claim_words.hpp"
 #include "scenarios/advise/clients/client_plan.hpp"
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/plan/growth.hpp"
@@ -41,6 +42,14 @@ namespace nines::scenarios {
 namespace {
 
 using analysis::AnswerLine;
+
+// What the team runs differently if the search has chosen a database. It begins with a blank, or is empty.
+std::string chosen_database_said(const Design& design, const Business& business) {
+  if (!has_database(design) || business.storage) return {};
+  const bool is_managed = design.installation->storage.value().hosting == Hosting::managed;
+  return fmt::format(" Use {} as the secondary storage{}.", is_managed ? "managed PostgreSQL" : "your own PostgreSQL",
+                     business.has("optimize") ? ", and Elasticsearch only for Optimize" : ", instead of Elasticsearch");
+}
 
 // "Run 3 brokers in 3 zones of eu-central-1, with 3 partitions and replication factor 3. The brokers need 3 machines of type m7g.large."
 std::string recommendation(const Advice& advice) {
@@ -64,6 +73,7 @@ std::string recommendation(const Advice& advice) {
   if (start && design.disk != start->disk) words += " Change the disk type to " + analysis::plain(design.disk) + '.';
   if (design.disk_bytes_per_s > 0) words += fmt::format(" Provision {:g} MiB/s of throughput for each disk.", design.disk_bytes_per_s / 0x1p20);
   if (is_one_machine(design)) words += " That machine also runs the storage and all other services.";
+  words += chosen_database_said(design, advice.needs.business);
   if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';
   const int all = machines_of(*advice.choice);
   return all > machines && !start ? fmt::format("{} The whole installation needs {} machines.", words, all) : words;

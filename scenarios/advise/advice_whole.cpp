@@ -171,7 +171,7 @@ void Adviser::add_warnings(Advice& advice) {
     advice.warnings.emplace_back("The cost of downtime does not change this advice, because there are no prices to weigh it against.");
   if (const Wording warning = zone_warning(*choice.evaluation, choices_.cluster); !warning.text.empty()) warn(warning);
   const double budget = aim().cost;
-  if (advice.whole && advice.whole->figures.cost > budget && choice.figures.cost <= budget)
+  if (advice.whole && advice.whole->figures.cost > budget && choice.figures.cost <= budget && !needs_.business.brokers_only)
     warn(fmt::format("The whole installation costs {} a month, which is more than the budget of {}.", money(advice.whole->figures.cost), money(budget)) +
          as_hint(" To apply the budget to it, add --whole."));
   const auto capacity = choice.evaluation->metric(choices_.cluster, analysis::named::throughput_healthy);

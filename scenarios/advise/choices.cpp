@@ -146,23 +146,25 @@ Result<std::vector<std::string>> machines_for(const Needs& needs, const Offer& o
   return fail(Place{}, offer.title + " has no machine type '" + needs.machine.substr(0, 80) + "' in " + offer.region + did_you_mean(needs.machine, names));
 }
 
-// Finds the disks with fewer IOPS than the vendor supports. They stay in the search if --only and --without leave no other type.
-void find_unsupported_disks(const Needs& needs, const VendorSupport& support, const Catalogs& catalogs, Choices& choices) {
+// Finds the disks that have fewer IOPS than the vendor supports, or no price at their size. They stay in the search if --only and --without leave
+// no other type.
+void find_unsupported_disks(const Needs& needs, const Offer& offer, const VendorSupport& support, const Catalogs& catalogs, Choices& choices) {
   const auto is_named = [](const std::vector<std::string>& properties, const std::string& disk) {
     return std::find(properties.begin(), properties.end(), "disk=" + disk) != properties.end();
   };
   const bool names_disks = std::any_of(needs.only.begin(), needs.only.end(), [](const std::string& one) { return one.starts_with("disk="); });
   for (const Arrangement& layout : choices.layouts) {
-    std::set<std::pair<std::string, int>> slow;
+    std::set<std::pair<std::string, int>> unusable;
     bool has_another = false;
     for (const DiskType& type : catalogs.disks) {
       if (std::find(choices.disks.begin(), choices.disks.end(), type.name) == choices.disks.end()) continue;
-      if (!supports_iops(support, limits_of(type, std::int64_t{layout.disk_gib} << 30).iops))
-        slow.emplace(type.name, layout.disk_gib);
+      const bool lacks_price = !offer.disk_prices.empty() && !price_of_disk(offer, type.name, layout.disk_gib);
+      if (lacks_price || !supports_iops(support, limits_of(type, std::int64_t{layout.disk_gib} << 30).iops))
+        unusable.emplace(type.name, layout.disk_gib);
       else if (!is_named(needs.without, type.name) && (!names_disks || is_named(needs.only, type.name)))
         has_another = true;
     }
-    if (has_another) choices.unsupported_disks.merge(slow);
+    if (has_another) choices.unsupported_disks.merge(unusable);
   }
 }
 
@@ -341,7 +343,7 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   for (Site& site : choices.sites)
     if (!needs.start) site.recovery = probe.recovery(site);
   choices.layouts = layouts_for(needs, *measured, choices.sites);
-  find_unsupported_disks(needs, profile->support, catalogs, choices);
+  find_unsupported_disks(needs, offer, profile->support, catalogs, choices);
   if (!needs.start) size_disks_for_rebuild(needs, offer, catalogs, *measured, types, choices);
   if (needs.start)
     if (auto kept = keep_valid_layouts(probe, choices); !kept) return fail(std::move(kept.error()));

@@ -47,7 +47,7 @@ struct Choices {
   std::vector<std::string> disks;  // The default disk type of the cloud is first.
   std::size_t cluster = 0;         // The cluster of the scenario that the designs change.
   std::string prefix{};            // Of its metrics, if there are several clusters: "orders."
-  // Types and sizes in GiB with fewer IOPS than the vendor supports. The advice leaves them out.
+  // Types and sizes in GiB with fewer IOPS than the vendor supports, or without a price. The advice leaves them out.
   std::set<std::pair<std::string, int>> unsupported_disks{};
   std::vector<int> replicas_in_memory{};  // For each machine type, the most replicas that its memory holds.
   std::vector<bool> is_too_small{};       // For each layout and machine type: pods or disks do not fit on it. May be empty.

@@ -57,6 +57,11 @@ std::string Site::words() const {
 
 bool is_one_machine(const Design& design) { return design.brokers == 1 && design.installation != nullptr && design.installation->shares_machines(); }
 
+bool has_database(const Design& design) {
+  const Installation* all = design.installation.get();
+  return all != nullptr && all->storage && all->storage->kind == StorageKind::rdbms;
+}
+
 bool may_advise_one_broker(const Needs& needs) {
   const auto asks_for_it = [](const std::string& one) { return one == "replicas=1" || one == "copies=1" || one == "brokers=1" || one == "machines=1"; };
   return !needs.has_own_sites() || std::ranges::any_of(needs.only, asks_for_it);

@@ -74,6 +74,7 @@ struct Design {
 };
 
 bool is_one_machine(const Design& design);  // One broker, with the storage and all programs on its machine.
+bool has_database(const Design& design);    // Its secondary storage is a relational database.
 // Own sites ask for no zones, so there a single broker must be asked for.
 bool may_advise_one_broker(const Needs& needs);
 std::string words_of(const Design& design, const Needs& needs);  // "3 brokers in 3 zones of eu-central-1"

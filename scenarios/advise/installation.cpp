@@ -14,6 +14,7 @@
 #include "scenarios/catalog/reader/hardware.hpp"
 #include "scenarios/catalog/reader/product.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
+#include "scenarios/run/translate/support.hpp"
 #include "scenarios/schema/history.hpp"
 
 namespace nines::scenarios {
@@ -127,10 +128,18 @@ bool has_leading_region(const Needs& needs, const Site& site) {
 
 int share_of_region(int count, int region) { return (count + 2 - region) / 3; }
 
+bool may_choose_storage(const Needs& needs, const VendorSupport& support) {
+  const bool is_given = needs.business.storage || (needs.start && needs.start->has_components);
+  return needs.business.covers_whole() && !is_given && is_listed(support.storages, StorageKind::rdbms);
+}
+
 StorageKind storage_for(const Needs& needs, const VendorSupport& support, const Site& site) {
   if (needs.business.storage) return *needs.business.storage;
-  const bool needs_database = site.regions.size() > 2 && is_listed(support.storages, StorageKind::rdbms);
-  return needs_database ? StorageKind::rdbms : StorageKind::elasticsearch;
+  const std::size_t regions = site.regions.size();
+  const RegionUse with_database{.regions = regions, .storage = "rdbms", .has_optimize = needs.business.has("optimize")};
+  const auto is_about_storage = [](const Excess& excess) { return excess.subject == "storage" || excess.subject == "optimize"; };
+  const bool is_preferred = needs.prefers_database && std::ranges::none_of(excesses_of(needs.profile, support, with_database), is_about_storage);
+  return (is_preferred || regions > 2) && is_listed(support.storages, StorageKind::rdbms) ? StorageKind::rdbms : StorageKind::elasticsearch;
 }
 
 Result<void> check_business(const Needs& needs, const Offer& offer, const ProfileEntry& profile) {
@@ -138,6 +147,8 @@ Result<void> check_business(const Needs& needs, const Offer& offer, const Profil
   const bool counts_tasks = (business.load && business.load->counts_tasks) || (business.peak && business.peak->counts_tasks);
   if (profile.support.storages.empty() && (business.covers_whole() || business.runs_for || business.running || counts_tasks))
     return fail(Place{}, "tasks, running instances, history and the whole installation are sized only for Camunda, not for " + needs.profile);
+  if (business.brokers_only && business.covers_whole())
+    return fail(Place{}, "--brokers-only contradicts the options that size the whole installation, such as --whole, --tasks and --retention");
   if (is_camunda(needs) && ((business.load && business.load->counts_bytes) || (business.peak && business.peak->counts_bytes)))
     return fail(Place{}, "the load of " + needs.profile + " counts process instances, not bytes. Use a rate such as 200/s");
   if (business.tasks && business.process) return fail(Place{}, "--bpmn already counts the tasks, so leave out --tasks");
@@ -180,9 +191,22 @@ double InstallationSizer::largest_disk(const std::string& machine) const {
   return most_disk_bytes;
 }
 
-// The cheapest machines that do it. If none do, those that come closest.
+// The default type, unless a cheaper one is fast enough.
+DiskType InstallationSizer::cheapest_disk(int gib, double iops, double bytes_per_s) const {
+  const auto price = [&](const std::string& type) { return price_of_disk(offer_, type, gib).value_or(std::numeric_limits<double>::infinity()); };
+  const auto usual = std::ranges::find(catalogs_.disks, offer_.disk, &DiskType::name);
+  DiskType best = usual == catalogs_.disks.end() ? DiskType{} : *usual;
+  best.name = offer_.disk;  // A scenario may define its own type.
+  for (const DiskType& type : catalogs_.disks) {
+    if (price(type.name) >= price(best.name)) continue;
+    const DiskLimits limits = limits_of(type, std::int64_t{gib} << 30);
+    if (limits.iops >= iops && limits.bytes_per_s >= bytes_per_s && supports_iops(cluster_.support, limits.iops)) best = type;
+  }
+  return best;
+}
+
+// The cheapest machines and disks that do it. If none do, those that come closest.
 Store InstallationSizer::own_store(const Demand& demand, const Site& site) const {
-  const auto disk = std::find_if(catalogs_.disks.begin(), catalogs_.disks.end(), [&](const DiskType& type) { return type.name == offer_.disk; });
   Store best;
   std::pair<double, double> least{std::numeric_limits<double>::infinity(), 0};  // How far it falls short, and its price.
   for (std::size_t m = 0; m < offer_.machines.size(); ++m) {
@@ -191,14 +215,18 @@ Store InstallationSizer::own_store(const Demand& demand, const Site& site) const
     const auto room_gib = static_cast<double>(room_on(machine, scenario_).memory_bytes) / gibibyte;
     for (int nodes = least_store_nodes; nodes <= (demand.is_relational() ? least_store_nodes : most_store_nodes); nodes += least_store_nodes) {
       Store store = demand.store(Hosting::own, nodes, machine.cores);
-      const auto of_disk = limits_of(disk == catalogs_.disks.end() ? DiskType{} : *disk, std::int64_t{store.disk_gib} << 30);
+      const double restored_per_s = demand.restore_s > 0 ? demand.data_bytes * demand.share(nodes) / demand.restore_s : 0;
+      const DiskType disk = cheapest_disk(store.disk_gib, demand.iops * demand.share(nodes), restored_per_s);
+      const DiskLimits of_disk = limits_of(disk, std::int64_t{store.disk_gib} << 30);
       const double iops = lower_limit(of_disk.iops, machine.disk_iops);
       const double restore_s = demand.data_bytes * demand.share(nodes) / storage_copy_rate({.is_relational = demand.is_relational()}, of_disk.bytes_per_s);
       const double use = std::max({1.0, demand.cores * demand.share(nodes) / processor.work(processor.vcpus()),
                                    store.memory_gib / std::max(0.1, room_gib), iops > 0 ? demand.iops * demand.share(nodes) / iops : 0,
                                    store.disk_gib * gibibyte / largest_disk(machine.name), demand.restore_s > 0 ? restore_s / demand.restore_s : 0});
       store.machine = machine.name;
-      if (const std::pair rank(use, nodes * offer_.prices[m] * (1 + effort_of_a_node * nodes)); rank < least) {
+      store.disk = disk.name;
+      const double each = offer_.prices[m] * (1 + effort_of_a_node * nodes) + price_of_disk(offer_, store.disk, store.disk_gib).value_or(0);
+      if (const std::pair rank(use, nodes * each); rank < least) {
         least = rank;
         best = std::move(store);
       }
@@ -210,7 +238,7 @@ Store InstallationSizer::own_store(const Demand& demand, const Site& site) const
   return best;
 }
 
-// The cheapest servers that do it. A relational database has a standby in another zone, or a server in each of three regions.
+// The cheapest servers that do it. A relational database has a standby in another zone. In three regions, both other regions have one too.
 Store InstallationSizer::managed_store(const Demand& demand, const Site& site) const {
   // OpenSearch also comes with twice the memory, for a third more (AWS's r7i against m7i).
   constexpr std::array<std::pair<int, double>, 2> kinds{{{managed_gib_per_vcpu, 1}, {2 * managed_gib_per_vcpu, 1.32}}};
@@ -232,7 +260,7 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
         best.memory_gib = vcpus * gib_per_vcpu;
       }
   }
-  if (is_relational && site.regions.size() < 3) best.nodes = 2;
+  if (is_relational) best.nodes = site.regions.size() < 3 ? 2 : 4;
   best.nodes *= storage_copies(site);
   best.is_too_small = std::isinf(least);
   return best;
@@ -240,7 +268,7 @@ Store InstallationSizer::managed_store(const Demand& demand, const Site& site) c
 
 // The programs with the requests of the release's chart. Kubernetes moves a lost pod; elsewhere, and in several regions, a second process stands by.
 Installation InstallationSizer::without_nodes(const Site& site, Hosting of_log_ins) const {
-  Installation installation{.disk = offer_.disk, .has_own_database = of_log_ins == Hosting::own, .is_in_cloud = offer_.has_managed_services};
+  Installation installation{.disk = cheapest_disk(boot_disk_gib, 0).name, .has_own_database = of_log_ins == Hosting::own, .is_in_cloud = offer_.has_managed_services};
   const ServiceCatalog* catalog = catalogs_.services_of(cluster_.profile.name);
   if (catalog == nullptr || (needs_.start && needs_.start->has_components)) return installation;
   installation.storage = Store{.kind = storage_for(needs_, cluster_.support, site)};
@@ -385,7 +413,9 @@ Store InstallationSizer::shared_store(StorageKind kind, int nodes) const {
   const Demand demand = demand_on(kind, true, needs_.business.has("optimize") && kind != StorageKind::rdbms);
   double slowest = std::numeric_limits<double>::infinity();
   for (const MachineType& machine : offer_.machines) slowest = std::min(slowest, Processor(machine).speed(machine.cores));
-  return demand.store(Hosting::own, nodes, std::max(2.0, std::ceil(demand.cores * demand.share(nodes) / slowest)));
+  Store store = demand.store(Hosting::own, nodes, std::max(2.0, std::ceil(demand.cores * demand.share(nodes) / slowest)));
+  store.disk = cheapest_disk(store.disk_gib, demand.iops * demand.share(nodes)).name;
+  return store;
 }
 
 std::optional<Installation> InstallationSizer::on_one_machine(const Site& site) const {

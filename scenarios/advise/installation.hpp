@@ -13,6 +13,7 @@
 namespace nines::scenarios {
 
 inline constexpr int managed_gib_per_vcpu = 4;  // Of a general-purpose server.
+inline constexpr int boot_disk_gib = 32;        // Of the nodes that store no data.
 inline constexpr const char* opensearch_master_service = "opensearch.m5.large";
 
 // Elasticsearch, OpenSearch or a relational database.
@@ -26,6 +27,7 @@ struct Store {
   std::string machine{};      // Empty if it is managed, or if it runs on the brokers' machines.
   double data_bytes = 0;      // The history, without replicas.
   bool is_too_small = false;  // No machines on offer are enough.
+  std::string disk{};         // The type of its disks. Empty if it is managed.
 };
 
 struct Program {
@@ -41,7 +43,7 @@ struct Installation {
   std::vector<Program> programs{};
   std::string machine{};  // Of the programs' nodes; empty if they have none of their own.
   int nodes = 0;
-  std::string disk{};                  // The type of all disks.
+  std::string disk{};                  // The type of the disks of these nodes.
   bool has_own_database = false;       // The database for log-ins is one of the programs. Otherwise the cloud runs it.
   bool has_separate_identity = false;  // The release has an Identity with its database even without a management cluster.
   bool is_in_cloud = true;
@@ -62,7 +64,9 @@ Site first_region_of(Site site);  // Optimize and the management plane run there
 bool has_leading_region(const Needs& needs, const Site& site);
 int share_of_region(int count, int region);  // Deals brokers or replicas to three regions: five give 2, 2 and 1.
 
-// The kind of storage for a location: the one that the user asked for, or else the first that the release supports there.
+// Whether the search decides between Elasticsearch and a relational database.
+bool may_choose_storage(const Needs& needs, const VendorSupport& support);
+// The kind of storage for a location: the one that the user asked for, or else the preferred one if the release supports it there.
 StorageKind storage_for(const Needs& needs, const VendorSupport& support, const Site& site);
 // Fails if the requirements contradict each other or the product, wherever it runs.
 Result<void> check_business(const Needs& needs, const Offer& offer, const ProfileEntry& profile);
@@ -98,6 +102,7 @@ class InstallationSizer {
   bool holds_programs(const Site& site, int nodes, const MachineType& machine, std::vector<Program> programs) const;
   void place_programs(const Site& site, Installation& installation) const;
   Packing packing_of(const Site& site, int nodes, const MachineType& machine, const std::vector<Program>& programs) const;
+  DiskType cheapest_disk(int gib, double iops, double bytes_per_s = 0) const;
   double largest_disk(const std::string& machine) const;
 
   const Needs& needs_;

@@ -12,7 +12,6 @@
 namespace nines::scenarios {
 namespace {
 
-constexpr int boot_disk_gib = 32;
 constexpr int identity_database_vcpus = 2, identity_database_gib = 32;  // The smallest server that is not burstable.
 constexpr int opensearch_masters = 3;                                   // As in camunda-deployment-references@e33e88a.
 
@@ -38,7 +37,7 @@ std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
   site.has_small_third = false;  // The third node of a database decides between the two others, like the fifth broker.
   const auto add = [&](const char* name, const std::optional<Store>& store, const Site& where, const char* what) {
     if (store && !store->machine.empty())
-      keys.push_back(pool_key(name, where, store->nodes, store->machine, installation.disk, store->disk_gib,
+      keys.push_back(pool_key(name, where, store->nodes, store->machine, store->disk, store->disk_gib,
                               fmt::format("{}: {} without replicas.", what, analysis::size_said(store->data_bytes))));
   };
   add("storage", installation.storage, site, "History");
@@ -46,19 +45,16 @@ std::vector<FileKey> pool_keys(const Installation& installation, Site site) {
   return keys;
 }
 
-// The value of `writer` for a managed database. It is empty in one zone. Operators who move the cluster to its other region also promote the
-// database's standby. Where the cluster recovers by itself, the database must do so too, and as fast as it does between two zones.
+// The value of `writer` for a managed database. It is empty in one zone. The times are the format's defaults, whatever the requirements are.
+// In two regions, the operators who move the cluster also promote the standby. In three, the promotion is automated, except on Azure, which
+// never promotes a replica by itself (Azure Database for PostgreSQL, "Promote read replicas").
 std::string writer_value(const Needs& needs, const Site& site) {
   if (site.zones() < 2) return {};
   const Site::Region& first = site.regions.front();
   const std::string zone = needs.start ? "" : fmt::format("zone: {}/{}, ", first.name, first.zones.front());
-  // Amazon RDS User Guide: a Multi-AZ instance typically fails over in 60 to 120 s, and a Multi-AZ cluster in under 35 s.
-  const std::string takes = needs.recovery && *needs.recovery < 90s ? "35s" : "90s";
-  if (site.regions.size() > 2) {
-    const std::string within = first.zones.size() > 1 ? "zoneFailoverTakes: " + takes + ", " : "";
-    return fmt::format("{{{}{}regionFailover: auto, regionFailoverTakes: {}}}", zone, within, takes);
-  }
-  return fmt::format("{{{}zoneFailover: auto, zoneFailoverTakes: {}{}}}", zone, takes, site.regions.size() == 2 ? ", regionFailover: by-hand" : "");
+  const bool is_automated = site.regions.size() > 2 && needs.cloud != "azure";
+  const char* to_region = site.regions.size() == 1 ? "" : is_automated ? ", regionFailover: auto" : ", regionFailover: by-hand";
+  return fmt::format("{{{}zoneFailover: auto, zoneFailoverTakes: 90s{}}}", zone, to_region);
 }
 
 FileKey storage_key(const Installation& installation, const std::string& brokers_pool, const std::string& writer) {
@@ -142,7 +138,8 @@ std::vector<FileKey> storage_services(const Installation& installation, const Si
                 {{store.memory_gib > store.vcpus * managed_gib_per_vcpu ? "opensearch-memory-vcpu" : "opensearch-vcpu", std::to_string(vcpus), servers + '.'},
                  {opensearch_master_service, std::to_string(opensearch_masters), "Dedicated masters."},
                  {"opensearch-gp3", disks}});
-  const int log_in_servers = site.zones() > 1 ? 2 : 1;  // Keycloak stops without its database, so another zone has a standby.
+  // Keycloak stops without its database, so another zone has a standby, and so does one of three regions.
+  const int log_in_servers = site.regions.size() > 2 ? 3 : site.zones() > 1 ? 2 : 1;
   if (!installation.has_own_database)
     keys.insert(keys.end(), {{"postgres-vcpu", std::to_string(log_in_servers * identity_database_vcpus),
                               log_in_servers > 1 ? "The database for logins, with a standby." : "The database for logins."},
@@ -176,7 +173,7 @@ InstallationKeys keys_of(const Installation& installation, const Needs& needs, c
     if (installation.shares_machines())
       keys.costs.push_back({"secondaryStorage", fmt::format("{{nodes: {}, disk: {{type: {}, size: {}Gi}}}}",
                                                             std::max<std::size_t>(1, static_cast<std::size_t>(store.nodes) / site.regions.size()),
-                                                            installation.disk, store.disk_gib)});
+                                                            store.disk, store.disk_gib)});
   }
   if (needs.start) keep_own_services(needs.start->services, services);
   if (!services.empty()) keys.costs.push_back({.name = "services", .below = services});

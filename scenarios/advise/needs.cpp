@@ -40,6 +40,10 @@ const char* load_words(const Needs& needs) {
 
 LoadProfile profile_of(const Needs& needs) { return profile_of(needs.business, needs.load()); }
 
+void settle_scope(Needs& needs, const VendorSupport& support) {
+  if (needs.budget && !needs.business.brokers_only && !support.storages.empty()) needs.business.whole = true;
+}
+
 void settle_load(Needs& needs) {
   if (needs.business.load || needs.business.busiest_day) needs.per_s = profile_of(needs).busy_per_s;
   if (!needs.business.peak) return;

@@ -69,6 +69,7 @@ struct Needs {
   std::optional<Lasting> lasting{};
   std::optional<Duration> rebuild{};  // How long a broker may need to copy its log again. See rebuild_limit().
   bool is_rebuild_out_of_reach{};     // The adviser sets it if no design that sustains the load meets the assumed limit.
+  bool prefers_database{};            // The adviser sets it to search with a relational database wherever the release supports one.
 
   static constexpr double usual_load = 100;
   // Near saturation, commands have long queueing times.
@@ -95,6 +96,9 @@ struct Needs {
 inline constexpr const char* newest_camunda = "camunda-8.10";
 // "camunda-8.9 (newer: camunda-8.10)" for the default profile, which stays because scripts install its values. Otherwise empty.
 std::string newer_release_said(const Needs& needs);
+
+// A budget that the user has typed applies to the whole installation, if the product has other parts than its brokers.
+void settle_scope(Needs& needs, const VendorSupport& support);
 
 // Sets `per_s` and `peak_per_s` from the loads that the business states. A second call changes nothing.
 void settle_load(Needs& needs);

@@ -126,6 +126,14 @@ Offer scenario_offer(const Catalogs& catalogs, const Needs& needs) {
 
 }  // namespace
 
+std::optional<double> price_of_disk(const Offer& offer, const std::string& type, int gib) {
+  const auto row = std::ranges::find(offer.disk_prices, type, &cost::DiskPrice::type);
+  if (row == offer.disk_prices.end()) return std::nullopt;
+  if (row->tiers.empty()) return gib * cost::value_of(row->per_gib_month);
+  const auto tier = std::ranges::lower_bound(row->tiers, gib, {}, &cost::DiskPrice::Tier::gib);
+  return tier == row->tiers.end() ? std::nullopt : std::optional(cost::value_of(tier->per_month));
+}
+
 bool is_arm(const std::string& machine_type) { return has_arm_processors(machine_type); }
 
 std::vector<std::string> cloud_names() {
@@ -159,6 +167,8 @@ Result<Offer> offer_of(const Catalogs& catalogs, const std::string& wanted, cons
               .caveat = cloud->caveat};
   if (const cost::Region* known = cost::find_region(book, region)) offer.city = known->city;
   offer.disks = disks_of(book, region, catalogs, offer.disk);
+  for (const std::string& disk : offer.disks)
+    if (const cost::DiskPrice* price = cost::find_disk(book, disk, region, cost::Reach::nearest)) offer.disk_prices.push_back(*price);
   std::vector<MachineOffer> here, elsewhere;  // Types with a price from another region may not be sold in this one.
   const std::vector<std::string> sold = steady_machine_types(book);
   for (MachineOffer& machine : machine_offers(catalogs, book, region))

@@ -107,7 +107,7 @@ std::string size_options(const Design& design, const Needs& needs) {
 std::string unsearched_said(const Design& design, const Needs& needs) {
   const Product& product = product_of(needs);
   std::vector<std::string> all{"disk sizes", "backups"};
-  if (design.installation != nullptr) all.insert(all.end(), {"each service's replicas and resources", "the storage's disk type", "managed services"});
+  if (design.installation != nullptr) all.insert(all.end(), {"each service's replicas and resources", "managed services"});
   if (product.has_topics()) all.emplace_back("fewer brokers with tiered storage");
   if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
   if (!needs.has_own_sites()) all.insert(all.end(), {"burstable machine types", "discounts"});
@@ -214,7 +214,11 @@ std::string Reasons::options_for(const Candidate& other) const {
   if (!is_site_allowed(site, needs) && other.design.brokers > most_brokers_everywhere && !adviser_.hourly_)
     options += fmt::format(" --only brokers={}", other.design.brokers);
   if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}{}", std::ceil(other.figures.cost), adviser_.offer_.currency);
-  return adviser_.hourly_ ? options + size_options(other.design, needs) : options;
+  if (adviser_.hourly_) options += size_options(other.design, needs);
+  // With these options, the other kind of storage might win.
+  if (!options.empty() && may_choose_storage(needs, adviser_.catalogs_->profile(needs.profile)->support))
+    options += has_database(other.design) ? " --storage rdbms" : " --storage elasticsearch";
+  return options;
 }
 
 // The --only options that exclude all designs at the same site that the search might prefer.
@@ -577,9 +581,10 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
 
 Reason Reasons::on_other_storage(const Candidate& choice, const Alternative& other) const {
   const Candidate& design = other.candidate;
-  return {"PostgreSQL?",
-          fmt::format("Saves {} a month, and replaces {}.{}", money(choice.figures.cost - design.figures.cost),
-                      storage_called(choice.design.installation->storage.value()), changes_said(choice, design, adviser_.needs_)),
+  const double more = design.figures.cost - choice.figures.cost;
+  return {"Elasticsearch?",
+          fmt::format("Costs {} a month {}, and replaces PostgreSQL.{}{}{}", money(std::fabs(more)), more < 0 ? "less" : "more",
+                      changes_said(choice, design, adviser_.needs_), other.objection.empty() ? "" : " ", other.objection),
           other.options, cost_of(design)};
 }
 

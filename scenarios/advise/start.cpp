@@ -14,6 +14,7 @@
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/needs.hpp"
 #include "scenarios/advise/offer.hpp"
+#include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/resolve/machines.hpp"
@@ -143,6 +144,10 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   if (scales(scenario.member_steps))
     return fail(scenario.place_of("script"),
                 "advice applies to one cluster size, but this script scales the cluster. Move the script under 'incidents'");
+  for (const NodePool& pool : scenario.topology.pools)
+    if (has_unknown_type(pool))
+      return fail(scenario.place_of("topology.nodePools." + pool.name + ".type"),
+                  "advice needs the size and the price of each machine type. Correct this type, or define it under topology.machines");
   const Cluster& cluster = scenario.clusters[index];
   Start start{.text = text,
               .file = scenario.file,
@@ -177,6 +182,7 @@ Result<void> start_from(const Scenario& scenario, const std::string& text, Needs
   if (business.load && business.load->counts_tasks)
     return fail(scenario.place_of(cluster.path + ".load"), "for a scenario, give --load in process instances, not in tasks");
   start.is_unpinned = cluster.spread == Spread::scheduler;
+  settle_scope(needs, cluster.support);
   take_load(cluster, start, needs);
   take_expectations(scenario, start, needs);
   needs.start = std::move(start);

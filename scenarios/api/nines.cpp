@@ -81,6 +81,7 @@ Result<scenarios::Needs> needs_of(const Requirements& given) {
                          .without = given.without};
   if (!given.profile.empty()) needs.profile = given.profile;
   if (given.budget) needs.budget = cost::Money{std::llround(*given.budget * cost::millionths_of_one), given.currency};
+  needs.business.brokers_only = given.brokers_only;
   return needs;
 }
 

@@ -103,6 +103,7 @@ struct Requirements {
   std::string currency = "USD";
   std::optional<std::chrono::seconds> max_loss{}, max_recovery{};
   std::vector<std::string> only{}, without{};  // "brokers=3"
+  bool brokers_only = false;                   // The budget leaves out everything but the brokers.
 };
 
 struct Advice {

@@ -97,12 +97,13 @@ std::vector<Picture::Trip> given_trips(const Premises& premises) {
   return trips;
 }
 
-std::vector<Paper::Line> required_lines(const Needs& needs, const Load& load) {
+std::vector<Paper::Line> required_lines(const Needs& sized_for, const Load& load) {
+  const Needs needs = as_stated(sized_for);
   std::vector<Paper::Line> lines;
   for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, wording_of(line.words, line.wording).fact});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
-  lines.front().words += ". The design must sustain " + needed_said(needs) + (load.is_task_assumed ? ". Each process is assumed to have one task" : "");
-  if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % per year. The options are sized for the end of year 1", 100 * *needs.growth)});
+  lines.front().words += ". " + must_sustain_said(sized_for) + (load.is_task_assumed ? ". Each process is assumed to have one task" : "");
+  if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % per year. The machines and the prices are those of year 1", 100 * *needs.growth)});
   if (needs.asked_uptime() > 0) lines.push_back({"Availability", analysis::level_text(needs.asked_uptime()) + (needs.uptime ? "" : " (assumed)")});
   if (needs.promise)
     lines.push_back({"Service level", analysis::level_text(*needs.promise) + " in 95 of 100 months. The same share of all requests must succeed"});
@@ -240,7 +241,7 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   if (advice.fits && answer.board) paper.sentences.insert(paper.sentences.end(), answer.board->sentences.begin(), answer.board->sentences.end());
   if (lacks_one_machine(advice)) paper.notes.emplace_back(no_single_machine);
   paper.alarms = paper_alarms(advice);
-  paper.requirements = required_lines(as_stated(needs), cluster.load);
+  paper.requirements = required_lines(needs, cluster.load);
   if (const std::vector<std::string> further = further_requirements(advice, options); !further.empty())
     paper.requirements.push_back({"Also", analysis::listed(further)});
   add_obstacle_rules(options, paper);

@@ -62,7 +62,7 @@ expect: [uptime.all >= 99.9%]
 YAML
 for sweep in rates texts timers; do "$NINES" sweep $sweep.yaml --method exact --quiet -o $sweep.html >out; done
 "$NINES" sweep etcd-three-zones --set 'operations.backup={every: 1h, takes: 30min}' --vary operations.backup.every=10min,1h --method exact --quiet -o backups.html >out
-"$NINES" advise --region us-east-1 --budget '1200 USD' --only copies=3 --only brokers=3 --only partitions=3 --machine m7i.xlarge --quiet -o advice.html >out ||
+"$NINES" advise --region us-east-1 --budget '1200 USD' --brokers-only --only copies=3 --only brokers=3 --only partitions=3 --machine m7i.xlarge --quiet -o advice.html >out ||
   { cat out; exit 1; }
 node "$NINES_SOURCE_DIR/tests/browser/designs.mjs" "$folder" || exit 1
 node "$NINES_SOURCE_DIR/tests/browser/axes.mjs" "$folder/timers.html" "$folder/advice.html" || exit 1

@@ -11,11 +11,12 @@ import tempfile
 from helm_charts import commands_in, helm_template
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "scenarios/cli"))
-from advised_values import CLOUD, LARGE, SIX, THREE, THREE_REGIONS, TWO_REGIONS, advise, check_import, nines, number, programs, yaml  # noqa: E402
+from advised_values import CLOUD, LARGE, SEARCH, SIX, THREE, THREE_REGIONS, TWO_REGIONS, advise, check_import, nines, number, programs, yaml  # noqa: E402
 
 OWN_SITE = """kind: Requirements
 load: 20,000/day
 tasks: 10
+storage: elasticsearch
 platform: openshift
 sites: {berlin: {halls: 3}}
 machines: {server: {cores: 32, memory: 128GiB, price: 400 EUR/month}}
@@ -31,11 +32,11 @@ machines: {server: {cores: 8, memory: 32GiB, price: 400 EUR/month}}
 """
 WHOLE, ALL = f"{CLOUD} {THREE} --tasks 10", "--with optimize,web-modeler,console"
 TWELVE = "--regions eu-west-3 --max-loss 0s --only regions=2 --only brokers=12"
-CASES = [("8.8", f"{WHOLE} {ALL}"), ("8.9", f"{WHOLE} {ALL}"), ("8.10", f"{WHOLE} {ALL}"), ("8.9", WHOLE),
+CASES = [*((release, f"{CLOUD} {THREE} {SEARCH} {ALL}") for release in ("8.8", "8.9", "8.10")), ("8.9", f"{CLOUD} {THREE} {SEARCH}"),
          ("8.8", f"{WHOLE} --storage opensearch"), ("8.9", f"{WHOLE} --storage opensearch --with optimize"),
          ("8.9", f"{WHOLE} --storage rdbms --with optimize"),
          ("8.8", f"{CLOUD} {TWO_REGIONS} --tasks 10"), ("8.9", f"{CLOUD} {TWO_REGIONS} --tasks 10 --with web-modeler"), ("8.9", f"own.yaml {THREE} {ALL}"),
-         ("8.8", f"{CLOUD} {SIX} --tasks 10"), ("8.9", f"own.yaml {SIX}"), ("8.10", f"{CLOUD} {SIX} --tasks 10"), ("8.10", f"{CLOUD} {SIX} --tasks 10 {ALL}"),
+         ("8.8", f"{CLOUD} {SIX} --tasks 10"), ("8.9", f"own.yaml {SIX}"), ("8.10", f"{CLOUD} {SIX} {SEARCH}"), ("8.10", f"{CLOUD} {SIX} {SEARCH} {ALL}"),
          ("8.9", f"--region westeurope {LARGE}"), ("8.8", f"--region europe-west1 {LARGE}"), ("8.9", f"--region frankfurt {LARGE} {TWELVE}"),
          ("8.10", f"--region frankfurt {LARGE} {TWELVE}"), ("8.10", f"{CLOUD} {TWO_REGIONS} --tasks 10 --storage rdbms"), ("8.10", THREE_REGIONS),
          ("8.10", "third.yaml --only sites=3"), ("8.9", f"{CLOUD} {TWO_REGIONS} --tasks 10 --with none"),
@@ -287,7 +288,7 @@ with tempfile.TemporaryDirectory() as scratch:
     check_brokers(render(work, "8.9")[0], advised)
 
     print("second replicas", flush=True)
-    start = advise(work, f"{WHOLE} --with web-modeler,console")
+    start = advise(work, f"{CLOUD} {THREE} {SEARCH} --with web-modeler,console")
     start["cluster"]["components"]["connectors"]["replicas"] = 2
     start["management"]["components"].update({name: {"replicas": 2} for name in ("managementProvider", "webModeler", "console")})
     start["topology"]["nodePools"]["programs"]["nodes"] = 9

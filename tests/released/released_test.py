@@ -93,6 +93,9 @@ def missing(program: Path, release: Path, folder: Path) -> list[str]:
     lines |= surface.column_lines(program, HERE.parents[1], folder, frames)
     # The tests in a JUnit report follow the verdict, so some of its elements need the upgrade step too.
     lines |= surface.call_lines(program, folder, [upgraded(call) for call in surface.calls_of(release) if call.endswith("--format junit")], set())
+    # The options of an advice are keys, and they depend on the storage.
+    whole = [call for call in surface.calls_of(release) if call.startswith("advise ") and "--tasks" in call]
+    lines |= surface.call_lines(program, folder, [call + " --storage elasticsearch" for call in whole], set())
     order = list(MEANINGS)
     gone = sorted((line for line in promised if line not in lines), key=lambda line: order.index(kind) if (kind := line.split()[0]) in order else -1)
     details = {line: changed_exit(program, folder, line, lines) if line.startswith("exit ") else "" for line in gone}

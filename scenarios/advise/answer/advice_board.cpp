@@ -10,7 +10,6 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/advise/answer/advice_scorecards.hpp"
 #include "scenarios/advise/answer/advice_total.hpp"
-#include "scenarios/advise/installation.hpp"
 #include "scenarios/advise/lines.hpp"
 #include "scenarios/advise/locations.hpp"
 #include "scenarios/advise/requirement_words.hpp"
@@ -113,11 +112,9 @@ std::string reason_for_choice(const Advice& advice) {
   std::vector<std::string> limits;
   if (passes_over_layout(advice)) limits.emplace_back("use at least 3 zones");
   if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("stay in one region");
-  if (std::ranges::count(advice.alternatives, Alternative::Kind::storage, &Alternative::kind) > 0)
-    limits.push_back(std::string("use ") + storage_called(advice.choice->design.installation->storage.value()));
   if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) limits.emplace_back("do not need tiered storage");
   if (!limits.empty()) words += ". By default, nines recommends only designs that " + analysis::listed(limits);
-  words += needs.lasting ? ". The layout is sized for year 3." : ".";
+  words += needs.lasting ? ". Its locations, partitions and replicas also suit year 3." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;
   return words + product_of(needs).words.say(" However, only the {broker}s reach ") + analysis::level_text(needs.asked_uptime()) +
          ". The share of successful requests is lower.";

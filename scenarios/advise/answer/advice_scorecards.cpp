@@ -51,7 +51,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice) {
   for (analysis::Score& score : card) {
     if (score.row->is_verdict() && !caveat.empty()) score.words += ", but " + caveat;
     if (score.row->metric == analysis::named::throughput_healthy && score.is_known)
-      score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (in a year)" : "");
+      score.words += "; " + needed_said(advice.needs) + (advice.needs.growth ? " (end of year 1)" : "");
   }
   return {{}, std::move(card)};
 }
@@ -74,8 +74,8 @@ analysis::DesignVerdict without_misses(analysis::DesignVerdict verdict) {
 
 bool lacks_one_machine(const Advice& advice) {
   const Needs& needs = advice.needs;
-  const bool needs_second_store =
-      needs.business.hosting == Hosting::managed || (needs.business.storage == StorageKind::rdbms && needs.business.has("optimize"));
+  const bool uses_database = needs.business.storage == StorageKind::rdbms || needs.prefers_database;
+  const bool needs_second_store = needs.business.hosting == Hosting::managed || (uses_database && needs.business.has("optimize"));
   if (!advice.fits || advice.alternatives.empty() || needs.start || !needs.only.empty() || !needs.without.empty() || needs_second_store) return false;
   return std::ranges::none_of(advice.alternatives, [](const Alternative& one) { return matches(one.candidate.design, "machines=1"); });
 }
@@ -85,9 +85,13 @@ std::string needed_said(const Needs& needs) {
   return "peaks of " + peak + (with_margin == peak ? "" : ", or " + with_margin + " with the safety margin");
 }
 
+std::string must_sustain_said(const Needs& needs) {
+  return (needs.growth ? "At the end of year 1, the design must sustain " : "The design must sustain ") + needed_said(needs);
+}
+
 std::string throughput_of_choice_said(const Advice& advice, analysis::ClusterFigures figures) {
   figures.cluster.peak_per_s = 0;  // It follows with its margin.
-  return analysis::brief_throughput_words(figures) + ". The design must sustain " + needed_said(advice.needs);
+  return analysis::brief_throughput_words(figures) + ". " + must_sustain_said(advice.needs);
 }
 
 std::string worst_failure_said(const analysis::Scorecard& card) {

@@ -41,7 +41,8 @@ bool lacks_one_machine(const Advice& advice);
 inline constexpr const char* no_single_machine = "No machine type in this search is large enough to run everything on one machine.";
 // Sentences on the design's throughput and on the load that it must sustain.
 std::string throughput_of_choice_said(const Advice& advice, analysis::ClusterFigures figures);
-std::string needed_said(const Needs& needs);  // "peaks of 24/s (36.9/s including the safety margin)"
+std::string needed_said(const Needs& needs);        // "peaks of 24/s (36.9/s including the safety margin)"
+std::string must_sustain_said(const Needs& needs);  // The same as a sentence, without its full stop.
 // The failure that loses the most data, and the one that fails the most requests. Empty if there is none.
 std::string worst_failure_said(const analysis::Scorecard& card);
 

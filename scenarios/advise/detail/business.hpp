@@ -51,6 +51,7 @@ struct Business {
   std::optional<CountedProcess> process{};
 
   bool whole = false;
+  bool brokers_only = false;  // A budget leaves out everything but the brokers.
   std::optional<Duration> retention{}, optimize_retention{};
   std::optional<StorageKind> storage{};
   std::optional<Hosting> hosting{};

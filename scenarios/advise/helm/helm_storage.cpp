@@ -114,9 +114,10 @@ void ask_for_store(const HelmDesign& design, const HelmStore& store, HelmFile& f
                        : zones == 1 || nodes < 2             ? ""
                        : is_one_database                     ? " Put them into different zones, with automatic failover."
                                                              : " Spread them evenly over the zones, with shard allocation awareness by zone.";
+  const char* standby = is_one_database && design.regions > 1 && nodes > design.regions ? " The writer also needs a standby in another zone." : "";
   const char* where = design.regions == 1 || is_one_database ? "" : store.regions > 1 ? " in each region" : " in the first region";
-  file.ask(fmt::format("Provide {}{}{}, which the chart does not install{}.{}", product, where,
-                       store.is_managed ? " as a managed service" : " on the pool " + store.pool, size, spread));
+  file.ask(fmt::format("Provide {}{}{}, which the chart does not install{}.{}{}", product, where,
+                       store.is_managed ? " as a managed service" : " on the pool " + store.pool, size, spread, standby));
   for (const ServiceCount& service : design.scenario.costs.services)
     if (store.kind == "opensearch" && service.name == opensearch_master_service)
       file.ask(fmt::format("Give OpenSearch {} dedicated masters ({}).", cost::decimal(service.count.millionths, 0), service.name));

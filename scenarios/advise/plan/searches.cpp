@@ -1,6 +1,7 @@
-// The searches that --growth and several platforms add to an advice.
+// The searches that --growth, several platforms and the choice of the storage add to an advice.
 #include <algorithm>
 #include <cmath>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -19,11 +20,56 @@ Adviser::Options for_choice_only(const Adviser::Options& options) {
   return {.jobs = options.jobs,
           .detail = Adviser::Detail::choice,
           .interrupted = options.interrupted,
+          .ignores_total = options.ignores_total,
           .earlier = options.earlier};
 }
 
 double deciding_cost(const Candidate& design) {
   return std::isfinite(design.total) ? design.total : design.figures.cost;
+}
+
+// The requirements of each search: one for each platform and each kind of storage.
+std::vector<Needs> variants_of(Needs needs, const Catalogs& catalogs) {
+  const ProfileEntry* profile = catalogs.profile(needs.profile);
+  if (profile != nullptr && !needs.start) settle_scope(needs, profile->support);
+  needs.prefers_database = false;
+  std::vector<Needs> all(std::max<std::size_t>(1, needs.platforms.size()), needs);
+  for (std::size_t i = 0; i < needs.platforms.size(); ++i) all[i].platform = needs.platforms[i];
+  if (profile == nullptr || !may_choose_storage(needs, profile->support)) return all;
+  for (const Needs& one : std::vector(all)) all.emplace_back(one).prefers_database = true;
+  return all;
+}
+
+// The outcome of one of these searches.
+struct Finalist {
+  Needs needs;
+  Alternative best;
+  std::unique_ptr<Adviser> adviser;  // Null unless it can give the whole advice.
+
+  bool fits() const { return best.objection.empty(); }
+  auto rank() const {
+    return std::tuple(!fits(), fits() ? 0 : best.candidate.verdict.missed.size(), !needs.lasting,
+                      deciding_cost(best.candidate), !needs.prefers_database);
+  }
+};
+
+// The best design of each other platform. If PostgreSQL has won, the best one with Elasticsearch follows.
+std::vector<Alternative> runners_up(const std::vector<Finalist>& ranked) {
+  const Finalist& winner = ranked.front();
+  std::vector<Alternative> all;
+  std::set<Platform> seen{winner.needs.runs_on()};
+  for (const Finalist& one : ranked)
+    if (seen.insert(one.needs.runs_on()).second) all.push_back(one.best);
+  for (const Finalist& one : ranked) {
+    const bool differs =
+        has_database(winner.best.candidate.design) && !has_database(one.best.candidate.design);
+    if (!winner.fits() || !differs || one.needs.runs_on() != winner.needs.runs_on()) continue;
+    Alternative& other = all.emplace_back(one.best);
+    other.title += " with Elasticsearch";
+    other.options = one.fits() ? " --storage elasticsearch" : "";
+    other.kind = Alternative::Kind::storage;
+  }
+  return all;
 }
 
 }  // namespace
@@ -56,7 +102,7 @@ Result<std::unique_ptr<Adviser>> Adviser::for_first_year(Needs& needs, const Cat
 }
 
 // If nothing fits, it is the cheapest design that carries the load.
-std::optional<Alternative> Adviser::best_of_platform() {
+std::optional<Alternative> Adviser::best_design() {
   const std::optional<std::uint64_t> fitting = choose();
   const Aim load{
       .per_s = needs_.load(), .peak_per_s = needs_.least_capacity(), .carries = Aim::Carries::always};
@@ -74,56 +120,32 @@ std::optional<Alternative> Adviser::best_of_platform() {
                      Alternative::Kind::platform};
 }
 
-// A relational database is another product for the team to run, so it is shown and never chosen unasked.
-// Absent unless it is cheaper at the location of the choice.
-std::optional<Alternative> Adviser::with_relational_storage(const Candidate& choice) const {
-  const Installation* own = choice.design.installation.get();
-  if (own == nullptr || needs_.start || needs_.business.storage || hourly_ || needs_.growth)
-    return std::nullopt;
-  if (own->storage.value().kind == StorageKind::rdbms) return std::nullopt;
-  Needs needs = needs_;
-  needs.business.storage = StorageKind::rdbms;
-  const auto narrow = [&](Choices& choices) {
-    choices.keep([&](const Arrangement& layout) {
-      const Site& site = choices.sites[layout.site];
-      return site.regions == choice.design.site.regions && site.fallback == choice.design.site.fallback;
-    });
-  };
-  const auto search =
-      for_one_load(needs, *catalogs_, {.jobs = jobs_, .interrupted = judge_.interrupted_, .narrow = narrow});
-  const std::optional<std::uint64_t> design = search ? (*search)->choose() : std::nullopt;
-  if (!design) return std::nullopt;
-  const Candidate best = (*search)->confirmed(*design);
-  if (!(best.figures.cost < choice.figures.cost)) return std::nullopt;
-  return Alternative{option_title(best.design, needs_) + " with PostgreSQL",
-                     best,
-                     scenario_text((*search)->needs_, offer_, best.design),
-                     "",
-                     " --storage rdbms",
-                     Alternative::Kind::storage};
-}
-
 Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs& catalogs,
                                              const Options& given) {
   Options options = given;
   if (!options.earlier) options.earlier = std::make_shared<EarlierWork>();
-  std::vector<std::pair<Needs, Alternative>> bests;
-  for (const Platform platform : needs.platforms) {
-    Needs own = needs;
-    own.platform = platform;
-    Result<Needs> first = of_first_year(own, catalogs, options);
-    auto adviser = first ? for_first_year(*first, catalogs, for_choice_only(options)) : fail(first.error());
-    if (!adviser) return adviser;
-    if (std::optional<Alternative> best = (*adviser)->best_of_platform())
-      bests.emplace_back(*first, std::move(*best));
+  const std::vector<Needs> variants = variants_of(needs, catalogs);
+  std::vector<Finalist> ranked;
+  for (const Needs& variant : variants) {
+    // The likely winner lists all designs at once, so that its search need not be repeated for the reasons.
+    const bool is_likely = variant.platforms.empty() && &variant == &variants.back();
+    Result<Needs> first = of_first_year(variant, catalogs, options);
+    auto adviser = first ? for_first_year(*first, catalogs, is_likely ? options : for_choice_only(options))
+                         : fail(first.error());
+    if (!adviser && variant.prefers_database) continue;  // --only may allow no design with a database.
+    if (!adviser || variants.size() == 1) return adviser;
+    if (std::optional<Alternative> best = (*adviser)->best_design())
+      ranked.push_back({*first, std::move(*best),
+                        is_likely || options.detail == Detail::choice ? std::move(*adviser) : nullptr});
   }
-  std::ranges::stable_sort(bests, {}, [](const auto& one) {
-    return std::tuple(!one.second.objection.empty(), !one.first.lasting, deciding_cost(one.second.candidate));
-  });
-  Result<Needs> first = bests.empty() ? of_first_year(needs, catalogs, options) : bests.front().first;
-  auto adviser = first ? for_first_year(*first, catalogs, options) : fail(first.error());
-  for (std::size_t i = 1; adviser && i < bests.size(); ++i)
-    (*adviser)->other_platforms_.push_back(bests[i].second);
+  std::ranges::stable_sort(ranked, {}, &Finalist::rank);
+  Result<Needs> first =
+      ranked.empty() ? of_first_year(variants.front(), catalogs, options) : ranked.front().needs;
+  if (!first) return fail(first.error());
+  auto adviser = !ranked.empty() && ranked.front().adviser
+                     ? Result<std::unique_ptr<Adviser>>(std::move(ranked.front().adviser))
+                     : for_first_year(*first, catalogs, options);
+  if (adviser && !ranked.empty()) (*adviser)->runners_up_ = runners_up(ranked);
   return adviser;
 }
 

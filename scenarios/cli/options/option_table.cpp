@@ -169,17 +169,19 @@ std::vector<Option> options_into(Arguments& a) {
        count(business.running, 1, 1e10, "a number of instances, such as 1M"), requirement},
       {"whole", "",
        "Size the whole installation, not just the brokers. This includes components such as Elasticsearch and Keycloak. This option is implied by "
-       "--tasks, --bpmn, --retention, --optimize-retention, --storage, --hosting and --with",
+       "--budget, --tasks, --bpmn, --retention, --optimize-retention, --storage, --hosting and --with",
        of_advise, flag(business.whole), requirement},
+      {"brokers-only", "", "Apply --budget only to the brokers, for example because the secondary storage already exists", of_needs,
+       flag(business.brokers_only), Option::recorded | Option::in_requirements},
       {"retention", "TIME", "How long process history is kept (default: 30days). For Kafka, NATS and Redpanda, this option sets the message retention",
        of_advise, duration(business.retention, 1min, century, "a duration such as 30days"), requirement},
       {"optimize-retention", "TIME",
        "The retention period for Optimize data. It defaults to --retention if you set that option, and to 180days otherwise", of_advise,
        duration(business.optimize_retention, 1min, century, "a duration such as 180days"), requirement},
       {"storage", "KIND",
-       "The secondary storage, which is the database that Camunda exports to. Choose 'elasticsearch' (default), 'opensearch' or 'rdbms'. "
-       "'postgresql' is an alias for 'rdbms'",
-       of_advise, storage_kind(business.storage), requirement},
+       "The secondary storage, which is the database that Camunda exports to. Choose 'elasticsearch', 'opensearch' or 'rdbms'. "
+       "'postgresql' is an alias for 'rdbms'. By default, nines chooses the cheaper of Elasticsearch and PostgreSQL",
+       of_needs, storage_kind(business.storage), requirement},
       {"hosting", "KIND",
        "Choose 'own' to run the secondary storage yourself, or 'managed' to use a managed service. The default is 'managed' if the cloud offers such "
        "a service",
@@ -207,7 +209,8 @@ std::vector<Option> options_into(Arguments& a) {
        availability(a.needs.uptime, above_0, below_1, "a share of time below 100 %, such as 99.95%"), Option::recorded | Option::in_requirements},
       {"promise", "SHARE", "The monthly SLA, such as 99.9%. The cluster must meet this SLA in at least 19 out of 20 months", of_advise,
        availability(a.needs.promise, above_0, below_1, "a share of time below 100 %, such as 99.9%"), Option::recorded | Option::in_requirements},
-      {"budget", "AMOUNT", "The highest acceptable monthly cost, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget), Option::recorded | Option::in_requirements},
+      {"budget", "AMOUNT", "The highest acceptable monthly cost of the whole installation, such as 2000 or 2500EUR", of_needs, budget(a.needs.budget),
+       Option::recorded | Option::in_requirements},
       {"downtime-cost", "AMOUNT",
        "The cost of one hour of downtime, such as 4000EUR. With this option, nines recommends the design with the lowest total annual cost, "
        "including the cost of downtime",
@@ -340,7 +343,8 @@ std::vector<Option> options_into(Arguments& a) {
        "this option",
        of_changing, pairs(a.settings, "PATH=VALUE, for example cluster.replication=5"), Option::in_scenario},
       {"method", "KIND",
-       "Choose 'simulate' (default), 'exact', 'auto' or 'rare'. With 'exact', the result is computed analytically in about a second. With 'auto', "
+       "Choose 'simulate', 'exact', 'auto' or 'rare'. The default is 'simulate', or 'auto' if a simulation would be too slow to cover enough years. "
+       "With 'exact', the result is computed analytically in about a second. With 'auto', "
        "nines uses 'exact' where possible, and simulates otherwise. Use 'rare' if failures are too infrequent to show up in an ordinary simulation",
        of_run, choice(a.method, "simulate exact auto rare"), Option::recorded | Option::in_method},
       {"method", "KIND",

@@ -113,7 +113,7 @@ def lose_zone(api: Api, cloud: str, nodes: list[tuple[str, str, str]], pods: lis
 
 
 def check(api: Api, folder: pathlib.Path, words: str) -> None:
-    design, values = advise(folder, words + " --tasks 10 --retention 3days"), folder / "values.yaml"
+    design, values = advise(folder, words + " --tasks 10 --retention 3days --storage elasticsearch"), folder / "values.yaml"
     print(words, {name: f"{pool['nodes']} x {pool['type']}" for name, pool in design["topology"]["nodePools"].items()}, flush=True)
     for command in commands_in(values, "8.9"):
         nodes = [node for node in asked_nodes(values.read_text()) if node[2].startswith(command.context)]

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "scenarios/advise/installation.hpp"
 #include "scenarios/run/source/resources.hpp"
 
 namespace nines::scenarios::choices_test {
@@ -23,6 +24,38 @@ TEST(Choices, AreAtLeastTwentyThousandDesignsForACommonRequest) {
   EXPECT_GE(all.designs(), 20'000u);
   EXPECT_EQ(all.design(0).site.zones(), 1u);
   EXPECT_EQ(all.design(all.designs() - 1).machine, all.machines.back());
+}
+
+// Azure sells a Premium SSD only in fixed sizes.
+TEST(Choices, KnowThePriceOfADiskOnlyUpToItsLargestSize) {
+  const Offer azure = offer_of(catalogs(), "azure", "germanywestcentral").value();
+  EXPECT_EQ(price_of_disk(azure, "premium-ssd", 100), price_of_disk(azure, "premium-ssd", 128));
+  EXPECT_LT(price_of_disk(azure, "premium-ssd", 128), price_of_disk(azure, "premium-ssd", 129));
+  EXPECT_EQ(price_of_disk(azure, "premium-ssd", 1'000'000), std::nullopt);
+  EXPECT_EQ(price_of_disk(azure, "gp3", 128), std::nullopt);
+  EXPECT_DOUBLE_EQ(price_of_disk(azure, "premium-ssd-v2", 200).value_or(0), 2 * price_of_disk(azure, "premium-ssd-v2", 100).value_or(1));
+}
+
+TEST(Choices, PreferADatabaseOnlyWhereTheReleaseSupportsOne) {
+  const auto storage = [](const char* profile, std::size_t regions, std::vector<std::string> with = {}) {
+    const Needs needs{.profile = profile, .business = {.with = std::move(with)}, .prefers_database = true};
+    return storage_for(needs, catalogs().profile(profile)->support, {.regions = std::vector<Site::Region>(regions)});
+  };
+  EXPECT_EQ(storage("camunda-8.9", 1), StorageKind::rdbms);
+  EXPECT_EQ(storage("camunda-8.9", 1, {"optimize"}), StorageKind::rdbms);
+  EXPECT_EQ(storage("camunda-8.8", 1), StorageKind::elasticsearch);
+  EXPECT_EQ(storage("camunda-8.10", 2, {"optimize"}), StorageKind::elasticsearch);
+}
+
+TEST(Choices, ABudgetCoversTheWholeInstallationUnlessTheUserLimitsIt) {
+  const auto covers_whole = [](const char* profile, Business business) {
+    Needs needs{.budget = cost::Money{1, "USD"}, .business = std::move(business)};
+    settle_scope(needs, catalogs().profile(profile)->support);
+    return needs.business.covers_whole();
+  };
+  EXPECT_TRUE(covers_whole("camunda-8.9", {}));
+  EXPECT_FALSE(covers_whole("camunda-8.9", {.brokers_only = true}));
+  EXPECT_FALSE(covers_whole("etcd-3.6", {}));
 }
 
 TEST(Choices, KnowWhichDisksTheVendorSupports) {

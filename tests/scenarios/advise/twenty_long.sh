@@ -5,7 +5,7 @@ folder=$(mktemp -d) && cd "$folder" || exit 1
 failed=0 number=0
 while read -r cloud region load uptime budget; do
   number=$((number + 1))
-  if ! "$NINES" advise --cloud "$cloud" --region "$region" --load "$load" --uptime "$uptime" --budget "$budget" --write "$number.yaml" >"$number.txt" 2>&1; then
+  if ! "$NINES" advise --cloud "$cloud" --region "$region" --load "$load" --uptime "$uptime" --budget "$budget" --brokers-only --write "$number.yaml" >"$number.txt" 2>&1; then
     echo "nothing was found for $cloud $region $load $uptime $budget:" && head -3 "$number.txt" && failed=$((failed + 1))
     continue
   fi

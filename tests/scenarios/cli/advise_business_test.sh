@@ -8,12 +8,14 @@ flat() {
   says flat "$1"
 }
 
-# A call for brokers alone keeps its exit code, and says what it leaves out.
-expect 0 "brokers alone" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --write brokers.yaml --full
-for text in "assumed to have one task. With ten" "more than the budget of 600 USD" "Whole bill" "Not included the licence" "log in 99." \
+# A budget for the brokers alone says what it leaves out.
+expect 0 "brokers alone" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --brokers-only --machine m6i.large --write brokers.yaml --full
+for text in "assumed to have one task. With ten" "Whole bill" "Not included the licence" "log in 99." \
   "It uses 1 broker, 1 partition"; do flat "$text"; done
-expect 4 "the same budget for everything" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --whole --write whole.yaml
+expect 4 "the same budget for everything" "$NINES" advise --region us-east-1 --load 20/s --budget 600 --machine m6i.large --write whole.yaml
 flat "The budget is too small"
+expect 2 "both scopes" "$NINES" advise --region us-east-1 --brokers-only --tasks 10
+says err "--brokers-only contradicts"
 
 # Where only a design without margin fits, it is advised with a warning.
 expect 0 "no margin" "$NINES" advise --region us-east-1 --load 200/s --machine m6i.xlarge --only brokers=3 --write tight.yaml

@@ -3,7 +3,7 @@
 import pathlib
 import tempfile
 
-from advised_values import CLOUD, THREE, TWO_REGIONS, advise, check_import, check_priorities, nines, number, yaml
+from advised_values import CLOUD, SEARCH, THREE, TWO_REGIONS, advise, check_import, check_priorities, nines, number, yaml
 
 with tempfile.TemporaryDirectory() as name:
     folder = pathlib.Path(name)
@@ -25,14 +25,14 @@ with tempfile.TemporaryDirectory() as name:
     assert back["cluster"]["components"]["identityProvider"] == {"runs": "management"}
 
     # Services must not take the room of a broker on its node. tests/real/scheduler/room.py tries that with the real scheduler.
-    design = advise(folder, "--region eu-central-1 --load 20/s --tasks 10 --retention 3days")
+    design = advise(folder, f"--region eu-central-1 --load 20/s {SEARCH} --retention 3days")
     text = (folder / "values.yaml").read_text()
     assert design["cluster"]["components"]["connectors"]["nodePool"] == "brokers"
     assert check_priorities(yaml.safe_load(text)) == {"orchestration"} and "Watch for pending pods" in text
     check_import(folder, design)
 
     # In two regions, the chart omits Optimize's exporter. tests/real/helm_template_test.py renders such values.
-    design = advise(folder, f"{CLOUD} {TWO_REGIONS} --tasks 10 --with optimize")
+    design = advise(folder, f"{CLOUD} {TWO_REGIONS} {SEARCH} --with optimize")
     text = (folder / "values.yaml").read_text()
     exporters = {one["name"].removeprefix("ZEEBE_BROKER_EXPORTERS_"): one["value"] for one in yaml.safe_load(text)["orchestration"]["env"]}
     assert exporters["ELASTICSEARCH_CLASSNAME"] == "io.camunda.zeebe.exporter.ElasticsearchExporter"

@@ -6,7 +6,7 @@ import re
 import sys
 import tempfile
 
-from advised_values import CLOUD, LARGE, SIX, THREE_REGIONS, TWO_REGIONS, advise, check_import, nines, yaml
+from advised_values import CLOUD, LARGE, SEARCH, SIX, THREE_REGIONS, TWO_REGIONS, advise, check_import, nines, yaml
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
 from samples import first  # noqa: E402
@@ -44,14 +44,14 @@ def check_survives(folder):
 
 with tempfile.TemporaryDirectory() as name:
     work = pathlib.Path(name)
-    design, values, variables, head = written(work, f"{CLOUD} {SIX} --tasks 10")
+    design, values, variables, head = written(work, f"{CLOUD} {SIX} {SEARCH}")
     assert claimed_zones(values, "orchestration") == [["eu-central-1a"], ["eu-central-1b"], ["eu-central-1c"]] * 2
     assert "own Elasticsearch only for development and tests" in head and "own Keycloak and PostgreSQL only for development and tests" in head
     assert "every 24h to eu-central-2" in head and not variables
     check_import(work, design)
     check_survives(work)
 
-    design, values, variables, head = written(work, f"{CLOUD} {SIX} --tasks 10 --profile camunda-8.10")
+    design, values, variables, head = written(work, f"{CLOUD} {SIX} {SEARCH} --profile camunda-8.10")
     assert values["orchestration"]["partitioning"]["zones"] == [
         {"name": "eu-central-1" + zone, "numberOfBrokers": 2, "numberOfReplicas": 1, "priority": 100} for zone in "abc"]
     assert head.count("helm install") == 3 and "with shard allocation awareness by zone" in head
@@ -59,7 +59,7 @@ with tempfile.TemporaryDirectory() as name:
     check_survives(work)
 
     # A release for each zone would write no records for Optimize.
-    design, values, variables, head = written(work, f"{CLOUD} {SIX} --tasks 10 --profile camunda-8.10 --with optimize")
+    design, values, variables, head = written(work, f"{CLOUD} {SIX} {SEARCH} --profile camunda-8.10 --with optimize")
     assert "partitioning" not in values["orchestration"] and len(claimed_zones(values, "orchestration")) == 6
 
     design, values, variables, head = written(work, f"--region westeurope {LARGE}")
@@ -68,7 +68,7 @@ with tempfile.TemporaryDirectory() as name:
     assert claimed_zones(values, "elasticsearch") == [["westeurope-1"], ["westeurope-2"], ["westeurope-3"]] * (nodes // 3)
     assert values["elasticsearch"]["extraConfig"]["cluster.routing.allocation.awareness.attributes"] == "zone"
 
-    design, values, variables, head = written(work, f"{CLOUD} {TWO_REGIONS} --tasks 10")
+    design, values, variables, head = written(work, f"{CLOUD} {TWO_REGIONS} {SEARCH}")
     assert variables["CAMUNDA_CLUSTER_MEMBERSHIP_PROBETIMEOUT"] == "1s" and "--set global.multiregion.regionId=1" in head
     assert check_import(work, design)["cluster"]["raft"] == design["cluster"]["raft"] == {"snapshotTimeout": "10s"}
 
@@ -85,3 +85,4 @@ with tempfile.TemporaryDirectory() as name:
              for one in values["orchestration"]["partitioning"]["zones"]]
     assert zones == design["cluster"]["placement"]["zoneAware"] and [one["replicas"] for one in zones] == [2, 2, 1]
     assert zones[0]["priority"] > zones[1]["priority"] > zones[2]["priority"] and "Run the database's writer in eu-central-1." in head
+    assert "The writer also needs a standby in another zone." in head

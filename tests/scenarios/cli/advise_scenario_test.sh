@@ -36,7 +36,7 @@ agrees() {
 # A disruption budget, and a pool with a dot in its name. The file gets the typed load, and the typed budget in place of its own.
 scenario plain.yaml 'operations: {maxUnavailable: 1}' 'expect: [cost.month <= 10 USD]'
 sed 's/{brokers: {/{pool.v2: {/' plain.yaml >budget.yaml
-advises 0 budget.yaml --load 100/s --budget 2000 --write new.yaml
+advises 0 budget.yaml --load 100/s --budget 2000 --brokers-only --write new.yaml
 agrees new.yaml --method exact
 for text in "maxUnavailable: 1" "pool.v2:" "processInstances: 100/s" "cost.month <= 2000 USD"; do says new.yaml "$text"; done
 
@@ -60,7 +60,7 @@ for text in "spares: 1" "../in/faults.csv"; do says there/new.yaml "$text"; done
 echo 'costs: {licence: 60000 USD/year}' >>in/trace.yaml
 rm in/faults.csv
 mv designs.h5 moved
-expect 0 "changed inputs" "$NINES" advise --from moved/designs.h5 --budget 1000 --write moved/new.yaml
+expect 0 "changed inputs" "$NINES" advise --from moved/designs.h5 --budget 1000 --brokers-only --write moved/new.yaml
 silent err
 agrees moved/new.yaml
 says moved/new-trace.csv "brokers-1"

@@ -3,7 +3,7 @@
 . "$(dirname "$0")/common.sh"
 
 # Brokers alone, over at least 20,000 designs.
-expect 0 "Frankfurt" "$NINES" advise --load 200/s --uptime 99.95% --budget 3000 --cloud aws --region eu-central-1 -o designs.h5 --full
+expect 0 "Frankfurt" "$NINES" advise --load 200/s --uptime 99.95% --budget 3000 --brokers-only --cloud aws --region eu-central-1 -o designs.h5 --full
 for text in "Run 3 brokers in 3 zones of eu-central-1" "but needs 6 machines instead of 3" "99.95 % availability" "One zone?" "the advice changes if " "Next, run: nines explain advice.yaml"; do says out "$text"; done
 [ "$(sed -n 's/.*from \([0-9,]*\) designs.*/\1/p' out | tr -d ,)" -ge 20000 ] || fail "fewer than 20,000 designs"
 expect 0 "its own expectations" "$NINES" run advice.yaml --replications 200

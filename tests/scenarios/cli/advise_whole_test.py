@@ -61,7 +61,7 @@ SETS = {
 # Each figure is a function of the advised parts. The advice is within a factor of 1.5, or smaller where tests/README.md says why.
 WITHIN, GENEROUS = "within", "generous"
 LOAD_TEST = "--region us-east-1 --profile camunda-8.10 --load '100 tasks/s' --tasks 2 --payload 11KB --retention 1day --with optimize"
-SAAS = "--region us-east-1 --profile camunda-8.10 --tasks 20 --retention 11h"
+SAAS = "--region us-east-1 --profile camunda-8.10 --tasks 20 --retention 11h --storage elasticsearch"
 
 
 def each(part, column):
@@ -85,14 +85,16 @@ def program_vcpus(parts):
 TESTED_BROKERS = [(each("Brokers", "count"), 3, WITHIN), (each("Brokers", "vcpus"), 3, WITHIN), (each("Brokers", "memory"), 2, WITHIN),
                   (each("Brokers", "disk"), 64, WITHIN)]
 REFERENCES = {
-    "load-test": (LOAD_TEST, [*TESTED_BROKERS, (each("Elasticsearch", "count"), 3, WITHIN), (each("Elasticsearch", "vcpus"), 7, GENEROUS),
-                              (each("Elasticsearch", "memory"), 8, WITHIN), (search_disk_without_reserve, 256, WITHIN),
-                              (program_vcpus, 2.4, WITHIN), (total("vcpus"), 32.4, GENEROUS)]),
+    "load-test": (f"{LOAD_TEST} --storage elasticsearch",
+                  [*TESTED_BROKERS, (each("Elasticsearch", "count"), 3, WITHIN), (each("Elasticsearch", "vcpus"), 7, GENEROUS),
+                   (each("Elasticsearch", "memory"), 8, WITHIN), (search_disk_without_reserve, 256, WITHIN),
+                   (program_vcpus, 2.4, WITHIN), (total("vcpus"), 32.4, GENEROUS)]),
     "load-test-rdbms": (f"{LOAD_TEST} --storage rdbms", [*TESTED_BROKERS, (each("PostgreSQL", "vcpus"), 3, WITHIN),
                                                          (each("PostgreSQL", "memory"), 12, WITHIN), (each("PostgreSQL", "disk"), 256, WITHIN)]),
     "saas-1x": (f"{SAAS} --load 5/s", [(total("vcpus"), 11, WITHIN), (total("memory"), 22, WITHIN), (total("disk"), 192, WITHIN)]),
     "saas-4x": (f"{SAAS} --load 20/s", [(total("vcpus"), 44, GENEROUS), (total("memory"), 88, GENEROUS), (total("disk"), 768, WITHIN)]),
-    "history": ("--region us-east-1 --load 20,000/day --tasks 5 --duration 5days --retention 30days --with optimize --optimize-retention 180days",
+    "history": ("--region us-east-1 --load 20,000/day --tasks 5 --duration 5days --retention 30days --with optimize --optimize-retention 180days "
+                "--storage elasticsearch",
                 [(each("Brokers", "data"), 7, WITHIN), (each("Elasticsearch", "data"), 33 + 72, WITHIN)]),
     "running": ("--region us-east-1 --load 20,000/day --whole --running 1M --payload 4KB", [(each("Brokers", "partitions"), 6, WITHIN)]),
 }

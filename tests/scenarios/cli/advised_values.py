@@ -13,8 +13,9 @@ except ImportError:
 CLOUD = "--region frankfurt --load 20,000/day --machine m6i.xlarge --only disk=gp3"
 THREE = "--only brokers=3 --only partitions=6 --only copies=3"
 SIX = "--only brokers=6 --only partitions=6 --only copies=3 --only zones=3"
-LARGE = "--load 120/s --tasks 10 --retention 10days"
-THREE_REGIONS = "--region frankfurt --load 10/s --tasks 10 --max-loss 0s --max-recovery 1min"
+SEARCH = "--tasks 10 --storage elasticsearch"
+LARGE = f"--load 120/s {SEARCH} --retention 10days"
+THREE_REGIONS = "--region frankfurt --load 10/s --tasks 10 --max-loss 0s --storage rdbms --max-recovery 5min"
 TWO_REGIONS = "--regions eu-west-3 --max-loss 0s --only regions=2 --only brokers=6 --only partitions=6"
 
 

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/common.sh"
 golden=${NINES_SOURCE_DIR:?the source tree}/tests/scenarios/cli/golden
 
-expect 0 "init" "$NINES" init sized.yaml --cloud aws --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000
+expect 0 "init" "$NINES" init sized.yaml --cloud aws --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000 --brokers-only
 cat >values.yaml <<'YAML'
 orchestration: {clusterSize: "3", partitionCount: "3", replicationFactor: "3"}
 YAML

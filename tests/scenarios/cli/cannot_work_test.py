@@ -238,7 +238,7 @@ class CannotWork(unittest.TestCase):
         self.gate(values(master={"persistence": {"size": "100Gi"}}), kept(30, "100Gi"), 0, load)
 
     def test_advised_values_work_until_their_history_outgrows_the_disks(self):
-        self.nines("advise --region eu-central-1 --load 20000/day --tasks 9 --retention 90days --helm advised.yaml")
+        self.nines("advise --region eu-central-1 --load 20000/day --tasks 9 --storage elasticsearch --retention 90days --helm advised.yaml")
         text = (self.folder / "advised.yaml").read_text()
         self.assertEqual(self.of(text), set())
         self.assertIn("history", self.gate(text, text.replace("minimumAge: 90d", "minimumAge: 900d"), 5))

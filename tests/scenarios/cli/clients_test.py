@@ -175,7 +175,7 @@ class Clients(unittest.TestCase):
     def test_an_advice_names_weak_functions_and_doubles_programs(self):
         small = "advise --region frankfurt --load 20,000/day --tasks 10 --write advice.yaml "
         self.assertRegex(self.text(small + "--storage rdbms --uptime 99.99%"), r"these functions do not: .*login 99\.9")
-        self.assertNotIn("these functions do not", self.text(small + "--uptime 99.9%"))
+        self.assertNotIn("these functions do not", self.text(small + "--storage elasticsearch --uptime 99.9%"))
         self.assertEqual(re.findall(r"(\w+): .*replicas: 2", (self.folder / "advice.yaml").read_text()), ["managementProvider"])
         self.assertNotIn("connectors 99", self.text(small + "--storage rdbms --uptime 99.981% --helm v.yaml"))  # One replica stays below.
         self.assertRegex((self.folder / "advice.yaml").read_text(), r"connectors: .*replicas: 2")

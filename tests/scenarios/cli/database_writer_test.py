@@ -100,11 +100,16 @@ class DatabaseWriter(unittest.TestCase):
         self.call(ADVISE)
         tasks = " ".join((self.folder / "v.yaml").read_text().replace("#", "").split())
         self.assertIn("Automate the promotion of the database's standby. It must accept writes within 90s", tasks)
+        self.assertIn("within 3min after the loss of the writer's region", tasks)
         for scenario in "advice.yaml", "v.nines.yaml":
-            self.assertAlmostEqual(self.figures(f"run {scenario} --method exact")["rto"], 90)
+            self.assertAlmostEqual(self.figures(f"run {scenario} --method exact")["rto"], 180)
         writer = "--set cluster.components.secondaryStorage.writer"
         by_hand = f"{writer}.regionFailover=by-hand {writer}.regionFailoverTakes=15min"
         self.assertIn("RTO", self.call("run advice.yaml --method exact --jobs 1 " + by_hand, code=4))
+
+    def test_an_advice_assumes_no_faster_failover_for_a_shorter_rto(self):
+        needs = ADVISE.replace("5min", "1min") + " --storage rdbms --only regions=3 --machine m6g.large"
+        self.assertIn("(rto is 3 min)", self.call(needs, code=4))
 
 
 if __name__ == "__main__":

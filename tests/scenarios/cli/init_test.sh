@@ -13,7 +13,7 @@ sizes() {
 }
 
 # An example: Frankfurt, 200 process instances a second, 99.95 %, 2,000 USD a month. Checked by simulation and by the exact method.
-sizes frankfurt.yaml --cloud aws --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000
+sizes frankfurt.yaml --cloud aws --region eu-central-1 --load 200/s --uptime 99.95% --budget 2000 --brokers-only
 for text in "processInstances: 200/s" "uptime.all >= 99.95%" "demand_met >= 99.95%" "cost.month <= 2000 USD" "without a zone" "a month"; do says frankfurt.yaml "$text"; done
 if grep -q ATTENTION frankfurt.yaml; then fail "Frankfurt is not reached"; fi
 expect 0 "its own expectations, solved" "$NINES" run frankfurt.yaml --method exact
@@ -32,7 +32,7 @@ for file in small-load azure google; do
 done
 
 # Requirements that no cluster meets are reported in the file and on standard error.
-expect 0 "a budget that is too small" "$NINES" init poor.yaml --region eu-central-1 --load 200/s --budget 100 --machine m6i.xlarge
+expect 0 "a budget that is too small" "$NINES" init poor.yaml --region eu-central-1 --load 200/s --budget 100 --brokers-only --machine m6i.xlarge
 says err "The budget is too small"
 says poor.yaml "# ATTENTION: The budget is too small"
 expect 4 "its cost" "$NINES" run poor.yaml --method exact
