@@ -36,6 +36,7 @@ topology:
   nodePools: {brokers: {zones: "*/*", nodes: 4, type: m6i.4xlarge, disk: {type: gp3, size: 2Ti}}}
 cluster: {profile: camunda-8.9, brokers: 4, partitions: 4, replication: 4, load: {processInstances: 625/min}}
 operations: {platform: kubernetes, backup: {every: 24h}, failover: {}}
+costs: {secondaryStorage: {nodes: 3, type: r6i.xlarge, disk: {type: gp3, size: 900Gi}}}
 expect: [uptime.all >= 99.9%, rto <= 1h, rpo <= 15min]
 """
 SCHEDULE = """orchestration:
