@@ -309,6 +309,15 @@ std::string worth_sentence(const Line& better, const Line& worse, double extra, 
          ", at any time of day.";
 }
 
+// How much more `head` costs a month than `base`. Absent unless both bills are complete, and have the same items and the same currency.
+std::optional<double> extra_monthly_cost(const Line& base, const Line& head) {
+  const Metric *before = base.cost(named::cost_month), *after = head.cost(named::cost_month);
+  if (before == nullptr || after == nullptr || !before->value || !after->value) return std::nullopt;
+  const bool have_same_items = base.judged->unbilled.empty() && head.judged->unbilled.empty();
+  if (!have_same_items || before->unit != after->unit) return std::nullopt;
+  return *after->value - *before->value;
+}
+
 // Adds which of two designs is down less, and what the difference costs. Returns the one that the first sentence favours, or null.
 const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswer& answer) {
   const Metric *was = base.find(named::downtime), *is = head.find(named::downtime);
@@ -316,20 +325,17 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   const analysis::Difference more = change_of(*base.side, *head.side, *was, *is).by;
   const bool head_is_better = more.high && *more.high < 0, base_is_better = more.low && *more.low > 0;
   const Metric *paid = base.cost(named::cost_month), *pays = head.cost(named::cost_month);
-  std::optional<double> dearer;  // How much more HEAD costs a month than BASE.
-  const bool has_same_items = base.judged->unbilled.empty() && head.judged->unbilled.empty();
-  if (has_same_items && paid != nullptr && pays != nullptr && paid->value && pays->value && paid->unit == pays->unit)
-    dearer = *pays->value - *paid->value;
+  const std::optional<double> surcharge = extra_monthly_cost(base, head);
   const std::string money = pays == nullptr ? std::string() : money_of(*pays);
   if (are_down_alike(*was, *is) || (!head_is_better && !base_is_better)) {
     std::string sentence = more.value && *more.value == 0 ? "Both have the same downtime"
                            : are_down_alike(*was, *is)    ? "Both are down for about " + analysis::time_said(60 * is->value.value_or(0)) + " per year"
                                                           : "It is uncertain which of the two has less downtime";
-    if (dearer && std::fabs(*dearer) >= 0.5)
-      sentence += ", and " + analysis::plain(*dearer > 0 ? base.name : head.name) + " costs " + analysis::money_said(std::fabs(*dearer), money) +
-                  " a month less";
+    if (surcharge && std::fabs(*surcharge) >= 0.5)
+      sentence += ", and " + analysis::plain(*surcharge > 0 ? base.name : head.name) + " costs " +
+                  analysis::money_said(std::fabs(*surcharge), money) + " a month less";
     answer.sentences.push_back(sentence + '.');
-    return std::fabs(dearer.value_or(0)) < 0.5 ? nullptr : dearer > 0 ? &base : &head;
+    return std::fabs(surcharge.value_or(0)) < 0.5 ? nullptr : surcharge > 0 ? &base : &head;
   }
   const Line &better = head_is_better ? head : base, &worse = head_is_better ? base : head;
   if (!more.value) {
@@ -340,13 +346,13 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   std::string sentence =
       analysis::plain(better.name) + " has " + analysis::time_said(60 * minutes) + " less downtime per year than " + analysis::plain(worse.name);
   const bool differ = paid != nullptr && pays != nullptr && paid->unit != pays->unit;
-  if (!dearer || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
+  if (!surcharge || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
     answer.sentences.push_back(sentence + '.');
     if (differ)
       answer.sentences.push_back(noted("Their bills are in different currencies" + as_hint(". Use --currency to convert them") + ".", answer.wordings));
     return &better;
   }
-  const double extra = head_is_better ? *dearer : -*dearer;
+  const double extra = head_is_better ? *surcharge : -*surcharge;
   if (extra < 0.5) {
     answer.sentences.push_back(sentence + (extra > -0.5 ? ", at the same price." : ", and costs " + analysis::money_said(-extra, money) + " a month less."));
     return &better;
