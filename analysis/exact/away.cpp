@@ -34,7 +34,7 @@ class ReplicaPlaces {
     if (scope == zone || scope == pool_in_zone) return several(zones_);
     if (scope == zone_pair) return zones_ * (zones_ - 1) / 2;
     if (scope == region_pair) return regions_ * (regions_ - 1) / 2;
-    return scope == region ? several(regions_) : scope == backbone && regions_ > 1 ? 1 : 0;
+    return scope == region || scope == spot_in_region ? several(regions_) : scope == backbone && regions_ > 1 ? 1 : 0;
   }
   bool holds_all(failure::Scope scope) const { return scope == failure::Scope::cluster || (scope == failure::Scope::region && regions_ == 1); }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -15,8 +14,8 @@
 #include "analysis/exact/structure.hpp"
 #include "analysis/exact/together.hpp"
 #include "analysis/exact/worlds.hpp"
+#include "analysis/stats/known_metrics.hpp"
 #include "models/quorum/quorum.hpp"
-#include "models/world/detail/entrances.hpp"
 #include "models/services/writer.hpp"
 #include "models/world/full_disks.hpp"
 #include "models/world/recovery_times.hpp"
@@ -138,6 +137,15 @@ class Builder {
   // The next capability needs partitions of these clusters. Their outages contain the times in which people keep brokers down.
   void expect_partitions_of(std::set<std::uint32_t> clusters) { with_partitions_ = std::move(clusters); }
 
+  // The next capability can do without some clusters, so it is also down if those happen to elect while the others are down.
+  void expect_elections(std::span<const PartitionGaps> gaps) {
+    elections_.clear();
+    for (const PartitionGaps& cluster : gaps) {
+      elections_.push_back(static_cast<std::uint32_t>(failed_.size()));
+      add(cluster.some.value, no_mode, {});
+    }
+  }
+
   // True where the expression does not hold. `partition`: the user's own.
   Structure without(const Expression& expression, std::uint32_t partition, Grace longer = {}) {
     longer = std::max(longer, Grace{expression.grace, expression.fades});
@@ -149,6 +157,8 @@ class Builder {
       case Expression::Kind::every_partition: {
         std::vector<Structure> all;
         for (std::uint32_t p = 0; p < model_.clusters[expression.index].partitions.size(); ++p) all.push_back(lost(expression.index, p, longer));
+        if (expression.kind == Expression::Kind::every_partition && !elections_.empty())
+          all.push_back(Structure::element(elections_[expression.index]));
         if (expression.kind == Expression::Kind::every_partition) return or_added(any(std::move(all)), expression.index, nullptr, longer);
         return or_added(Structure::all_of(std::move(all)), expression.index, &Atom::of_every, longer);
       }
@@ -507,6 +517,7 @@ class Builder {
   std::set<std::uint32_t> used_;               // The clusters that were used since take_margin().
   double unplaced_ = 0;                        // Since take_margin(): the share of time in which people keep unknown brokers down.
   std::set<std::uint32_t> with_partitions_;
+  std::vector<std::uint32_t> elections_;  // By cluster: the element that is true while it elects. See expect_elections().
   bool approximate_ = false;
 };
 
@@ -541,6 +552,7 @@ std::vector<std::optional<CapabilityAnswer>> capabilities_of(const Model& model,
     const auto partitions = static_cast<std::uint32_t>(services::asks_for_a_partition(capability.works) ? model.clusters[cluster].partitions.size() : 1);
     const std::vector<AlikePartitions> groups = by_voters(model, cluster, partitions);
     builder.expect_partitions_of(clusters_needed_by(capability.works, options.services));
+    builder.expect_elections(capability.name == named::some_cluster ? gaps : std::span<const PartitionGaps>());
     std::vector<Structure> structures;
     structures.reserve(groups.size());
     for (const AlikePartitions& group : groups) structures.push_back(builder.without(capability.works, group.first));
@@ -561,16 +573,16 @@ std::vector<std::optional<CapabilityAnswer>> capabilities_of(const Model& model,
     };
     CapabilityAnswer answer;
     answer.without = mean(builder.failed());
-    const std::vector<double> lockouts = world::lockout_shares(options, capability.cluster);
+    const CapabilityGaps elections = gaps_of(capability, model, options, gaps);
     const Gap full_disks = full_disks_of(capability.works, options);
-    const Gap gap = gaps_of(capability.works, gaps, std::accumulate(lockouts.begin(), lockouts.end(), 0.0)) + full_disks;
+    const Gap gap = elections.all + full_disks;
     const double rest = 1 - answer.without;
     answer.gaps = {gap.value * rest, gap.low * rest, gap.high * rest};
     answer.off = off;
     answer.waits = builder.waits_approximated();
     answer.approximate = approximate || answer.waits;
     for (std::size_t m = 0; m < options.modes.size() + options.services.modes.size(); ++m) {
-      const double gained = answer.without - mean(builder.failed_without(m)) + (m < lockouts.size() ? rest * lockouts[m] : 0);
+      const double gained = answer.without - mean(builder.failed_without(m)) + (m < elections.by_mode.size() ? rest * elections.by_mode[m] : 0);
       if (gained <= 0 || answer.fraction() <= 0) continue;
       const std::string& name = builder.name_of(m);  // Updates have a mode for the brokers and one for the components.
       const auto known = std::ranges::find(answer.causes, name, &Cause::mode);

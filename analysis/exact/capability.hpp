@@ -18,7 +18,8 @@ struct Gap {
 };
 // What partitions of a cluster lose beside their quorum.
 struct PartitionGaps {
-  Gap some, every, mean;  // As in Excess.
+  Gap some, every, mean;          // As in Excess.
+  std::vector<double> by_mode{};  // The modes' parts of `some`, in any unit. Empty if they are not known.
 };
 
 struct CapabilityAnswer {

@@ -67,9 +67,13 @@ Metrics loss_metrics(const std::string& prefix, const Recurring& lost, const std
   const double least = std::max(0.0, lost.fraction - lost.off), most = lost.fraction + lost.off + lost.unexamined;
   const double rarely = std::max(0.0, lost.per_s - lost.per_s_off), often = lost.per_s + lost.per_s_off;
   Metrics all{metric("per_year", lost.per_s * year_s, rarely * year_s, often * year_s, "1/year"), metric("fraction", lost.fraction, least, most, "1")};
-  if (lost.unexamined > 0 && is_exact) {
-    all[0].high.reset();  // Losses that begin in unexamined states are not counted.
-    all[0].method = "at least: not every state was examined";
+  if (is_incomplete(lost)) {
+    keep_limit(&Metric::low, all[0]);  // Losses that begin in unexamined states are not counted.
+    all[1].value.reset();
+    all[0].method = all[1].method = "only a bound, because not every state was examined";
+  } else if (lost.unexamined > 0 && is_exact) {
+    all[0].high.reset();
+    all[0].method = "without rare states that were not examined";
     all[1].method = "certified bounds: not every state was examined";
   }
   if (lost.per_s > 0 && lost.unexamined == 0)

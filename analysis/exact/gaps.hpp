@@ -105,6 +105,7 @@ class GapSum {
 
   void add(const std::vector<Excess>& life);
   std::size_t cluster() const { return cluster_; }
+  std::size_t modes() const { return per_s_.size(); }
   std::uint64_t lives() const { return lives_; }
   std::uint64_t faults() const;
   bool is_of_slices() const { return slices_ > 1; }

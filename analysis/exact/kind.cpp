@@ -27,8 +27,8 @@ class WorldContent : public Content<WorldContent> {
     add(name, zone);
   }
   void put(const topology::Node& node) {
-    const auto& [name, zone, rack, pool] = node;
-    add(name, zone, rack, pool);
+    const auto& [name, zone, rack, pool, is_spot] = node;
+    add(name, zone, rack, pool, is_spot);
   }
   void put(const topology::LinkBetween& between) {
     const auto& [from, to, law] = between;

@@ -134,7 +134,8 @@ Result<Model> faults_of(const world::Options& options) {
                              .zone = node.zone.value,
                              .region = model.zone_region[node.zone.index()],
                              .rack = node.rack.exists() ? static_cast<std::int32_t>(node.rack.value) : -1,
-                             .pool_zone = site.node_pool_zone[broker.node.index()]});
+                             .pool_zone = site.node_pool_zone[broker.node.index()],
+                             .is_spot = node.is_spot});
   }
   for (const world::Cluster& cluster : options.clusters) {
     ModelCluster& to = model.clusters.emplace_back();
@@ -254,6 +255,7 @@ bool is_inside(const Model& model, std::uint32_t broker, Scope scope, std::uint3
     case Scope::region:
     case Scope::region_pair: return at.region == index;
     case Scope::pool_in_zone: return at.pool_zone == index;
+    case Scope::spot_in_region: return at.is_spot && at.region == index;
     case Scope::component:
     case Scope::external: return false;
     case Scope::backbone: return true;
@@ -342,6 +344,7 @@ void Watch::set(std::uint32_t index, bool down) {
       break;
     case Scope::broker_pair:
     case Scope::pool_in_zone:
+    case Scope::spot_in_region:
     case Scope::component:
     case Scope::external:
     case Scope::cluster: SIM_CHECK(false, "no mode cuts a cluster from itself, a pool from its zone, or single pairs of brokers");

@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
+#include <set>
 
 #include "analysis/load/slowed.hpp"
 #include "models/clients/response.hpp"
+#include "models/failure/slowness.hpp"
 #include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
+#include "models/world/site.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -146,9 +149,53 @@ SlowFaults examine(const SlowCluster& cluster, const failure::Mode& mode, const 
   return out;
 }
 
-bool changes_commands(const failure::Mode& mode, const workload::Replication& how) {
+bool changes_commands(failure::Effect effect, const workload::Replication& how) {
   const bool flushes = how.follower_flush || how.leader_flush != workload::LeaderFlush::none;
-  return traits(mode.effect).slows_brokers() && (flushes || !traits(mode.effect).of_disks);
+  return traits(effect).slows_brokers() && (flushes || !traits(effect).of_disks);
+}
+
+// The scripted faults with this effect that last throughout a period, as one fault. The slowest of them stands for all.
+struct ScriptedPeriod {
+  failure::Mode slowest;
+  std::size_t first = 0;  // The position of one of them in the script.
+  std::set<std::uint32_t> brokers{};
+};
+
+ScriptedPeriod scripted_during(Duration from, Duration to, failure::Effect effect, const world::Options& world, std::size_t cluster) {
+  const failure::Site site = world::site_of(world);
+  const world::Consequences consequences(world, cluster);
+  ScriptedPeriod period;
+  period.slowest.effect = effect;
+  for (std::size_t f = 0; f < world.script.size(); ++f) {
+    const failure::ScriptedFault& fault = world.script[f];
+    if (effect_of(fault, world.modes) != effect || fault.at > from || fault.duration < to - fault.at) continue;
+    const failure::Element element = failure::find_element(site, fault.on).element;
+    const std::vector<std::uint32_t> inside = consequences.inside(element.scope, element.a);
+    if (inside.empty()) continue;
+    if (period.brokers.empty()) period.first = f;
+    period.brokers.insert(inside.begin(), inside.end());
+    const failure::Slowness slowness = slowness_of(fault, world.modes);
+    period.slowest.extra_delay = std::max(period.slowest.extra_delay, slowness.extra_delay);
+    period.slowest.loss = std::max(period.slowest.loss, slowness.loss);
+  }
+  return period;
+}
+
+void add_scripted(const SlowCluster& slow, failure::Effect effect, const world::Options& world, std::size_t cluster, std::vector<SlowFaults>& all) {
+  std::set<Duration> changes;
+  for (const failure::ScriptedFault& fault : world.script) {
+    if (effect_of(fault, world.modes) != effect || fault.at >= world.horizon) continue;
+    changes.insert(std::max(fault.at, Duration{0}));
+    changes.insert(std::max(fault.at + std::min(fault.duration, world.horizon - fault.at), Duration{0}));
+  }
+  for (auto from = changes.begin(); from != changes.end() && std::next(from) != changes.end(); ++from) {
+    const Duration to = *std::next(from);
+    const ScriptedPeriod period = scripted_during(*from, to, effect, world, cluster);
+    if (period.brokers.empty()) continue;
+    SlowFaults& faults = all.emplace_back(examine(slow, period.slowest, {{.element = {}, .brokers = {period.brokers.begin(), period.brokers.end()}}}));
+    faults.mode = world.modes.size() + period.first;
+    faults.scripted_share = seconds(to - *from) / seconds(world.horizon);
+  }
 }
 
 }  // namespace
@@ -159,23 +206,25 @@ std::vector<SlowFaults> slow_faults(const world::Options& world, std::size_t clu
   const SlowCluster slow(world, cluster, deployment, load);
   for (std::size_t m = 0; m < world.modes.size(); ++m) {
     const failure::Mode& mode = world.modes[m];
-    if (!changes_commands(mode, deployment.replication)) continue;
+    if (!changes_commands(mode.effect, deployment.replication)) continue;
     std::vector<world::Consequence> small, grown;
     for (world::Consequence& fault : world::Consequences(world, cluster).of(mode)) (fault.is_grown ? grown : small).push_back(std::move(fault));
     for (const auto* faults : {&small, &grown})
       if (!faults->empty()) all.emplace_back(examine(slow, mode, *faults)).mode = m;
   }
+  for (const failure::Effect effect : {failure::Effect::slow_disk, failure::Effect::slow_cpu})
+    if (changes_commands(effect, deployment.replication)) add_scripted(slow, effect, world, cluster, all);
   return all;
 }
 
 std::vector<SlowBrokers> over_the_years(std::span<const SlowFaults> faults, std::span<const failure::Mode> modes) {
   std::vector<SlowBrokers> all;
   for (const SlowFaults& kind : faults) {
-    const double per_s = world::faults_per_s(modes[kind.mode]), repair_s = world::mean_repair_s(modes[kind.mode]);
+    const double lasting = kind.scripted_share ? *kind.scripted_share : world::faults_per_s(modes[kind.mode]) * world::mean_repair_s(modes[kind.mode]);
     double of_partitions = 0, of_clients = 0;  // Shares of all commands.
     double most_clients = 0;
     for (const SlowFaults::Place& place : kind.places) {
-      const double time = per_s * place.of_faults * repair_s;
+      const double time = lasting * place.of_faults;
       of_partitions += time * place.of_partitions;
       of_clients += time * place.of_clients;
       most_clients = std::max(most_clients, place.of_clients);

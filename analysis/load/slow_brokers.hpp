@@ -26,12 +26,12 @@ struct SlowLoad {
 
 // The shares are of all commands of the years. In SlowFaults, they are of the commands during one fault.
 struct SlowBrokers {
-  std::size_t mode = 0;
-  double failed = 0;   // They are rejected, or time out.
-  double slowed = 0;   // They pass a slow broker, and are answered.
-  double delayed = 0;  // The part of `slowed` that succeeds, but takes longer than the usual p99.
-  Latency latency{};   // Of `slowed`.
-  double p99_s = 0;    // Of all commands while such a fault lasts. Infinite if queues grow without end.
+  std::size_t mode = 0;  // As in failure::Change: the scripted faults are numbered after the modes.
+  double failed = 0;     // They are rejected, or time out.
+  double slowed = 0;     // They pass a slow broker, and are answered.
+  double delayed = 0;    // The part of `slowed` that succeeds, but takes longer than the usual p99.
+  Latency latency{};     // Of `slowed`.
+  double p99_s = 0;      // Of all commands while such a fault lasts. Infinite if queues grow without end.
 };
 
 // The faults of one mode that hit the same kind of place, while they last. Nothing here depends on how often they occur or how long they last.
@@ -45,9 +45,11 @@ struct SlowFaults {
   std::vector<Place> places{};
   std::optional<SlowBrokers> waiting{};      // During the fault for which the most partitions wait.
   std::optional<SlowBrokers> own_clients{};  // During the fault with the most brokers, if their clients wait too.
+  std::optional<double> scripted_share{};    // For scripted faults: the share of the time for which they last.
 };
 
-// A mode has a second entry for its faults that grow. Empty if the healthy cluster does not sustain the load.
+// A mode has a second entry for its faults that grow. A script has one for each period in which the same brokers are slow.
+// Empty if the healthy cluster does not sustain the load.
 std::vector<SlowFaults> slow_faults(const world::Options& world, std::size_t cluster, const workload::Deployment& deployment, const SlowLoad& load);
 
 // Weighs `waiting` and `own_clients` by the rates and durations of these modes.

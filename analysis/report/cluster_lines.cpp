@@ -120,7 +120,9 @@ AnswerLine availability_line(const ClusterFigures& figures) {
 AnswerLine requests_line(const ClusterFigures& figures) {
   const Metric* served = figures.find(named::requests_succeeded);
   const bool is_known = served != nullptr && has_figure(*served);
-  return {"Requests", is_known ? availability_said(*served) + " succeed at the first attempt" : ""};
+  if (!is_known) return {"Requests", ""};
+  const std::string why = is_bound(*served) && !served->detail.empty() ? ", because " + served->detail : "";
+  return {"Requests", availability_said(*served) + " succeed at the first attempt" + why};
 }
 
 AnswerLine availability_and_requests_line(const ClusterFigures& figures) {
@@ -141,6 +143,7 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
   const Metric* often = figures.find(named::quorum_per_year);
   if (often == nullptr) return line;
   if (!often->value) {
+    if (often->low > 0.0) line.words = "at least " + frequency_said(*often->low) + " (the analytical method gives only this bound)";
     if (!often->high) return line;
     const std::string most = "at most " + frequency_said(*often->high);
     line.words = often->origin == Origin::approximated ? most : "none seen; " + most + " (95 % bound)";
@@ -309,8 +312,15 @@ AnswerLine recovery_line(const ClusterFigures& figures) {
                                                : "RPO 0") +
                       " if " + place(*destruction) + " is destroyed";
   constexpr double notably = 1.2;
-  const double clients_s = std::max(figures.value("loss.zone_destroyed.seconds").value_or(0), figures.value("loss.region_destroyed.seconds").value_or(0));
-  if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + time_said(clients_s) + ')';
+  double clients_s = 0;
+  const char* over = "";
+  for (const char* name : {"loss.zone_destroyed.seconds", "loss.region_destroyed.seconds"}) {
+    const Metric* time = figures.find(name);
+    if (time == nullptr) continue;
+    clients_s = std::max(clients_s, time->value.value_or(time->low.value_or(0)));
+    if (is_bound(*time)) over = "over ";
+  }
+  if (destruction->takes_s && clients_s > notably * *destruction->takes_s) words += " (clients need " + (over + time_said(clients_s)) + ')';
   if (outage && outage->takes_s) words += ". If " + place(*outage) + " has a temporary outage, writes resume after " + time_said(*outage->takes_s);
   if (deletion && deletion->takes_s)
     words += ". If data is deleted, writes resume after " + time_said(*deletion->takes_s) + ", with " + lost_work_said(deletion->loses_s);

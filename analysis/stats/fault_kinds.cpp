@@ -26,6 +26,7 @@ Estimate rest_of_total(const Metric& total, double other) {
   const double value = total.value.value_or(0) - other;
   Estimate part{.value = {}, .low = {}, .high = {}, .method = total.method};
   if (total.high) part.high = std::max(0.0, *total.high - other);
+  if (is_bound(total) && total.low) part.low = std::max(0.0, *total.low - other);
   if (value <= rounding * other) return part;
   part.value = value;
   if (total.low) part.low = std::max(0.0, *total.low - other);
@@ -37,7 +38,7 @@ Estimate rest_of_total(const Metric& total, double other) {
 void put_downtime_parts(const std::string& prefix, std::optional<double> systemic_minutes, Metrics& metrics) {
   const auto total = std::ranges::find(metrics, prefix + named::downtime, &Metric::name);
   if (total == metrics.end()) return;
-  const double all = total->value.value_or(0);
+  const double all = total->value.value_or(total->low.value_or(0));
   const double systemic = std::min(systemic_minutes.value_or(0), all);
   const Estimate none{0.0, 0.0, 0.0, "exact: the model has no systemic fault"};
   Metrics parts{part_of_total(*total, prefix + named::downtime_infrastructure, rest_of_total(*total, systemic)),

@@ -56,6 +56,8 @@ std::string_view key_of(workload::Resource resource);
 std::optional<Origin> origin_of(std::string_view key);
 std::optional<workload::Resource> resource_of(std::string_view key);
 
+// A figure is an estimate if it has a value, a bound if it has only limits, and absent if it has neither. A bound never has a
+// value, so code that reads `value` cannot take a bound for an estimate.
 struct Metric {
   std::string name;             // As in `expect:`, JSON and HDF5, for example "uptime.all"; prefixed by the cluster where there are several.
   std::optional<double> value;  // Absent where an estimate would mislead: what was never seen has a bound, not a value.
@@ -89,6 +91,14 @@ inline Metric without_figure(std::string name, std::string unit, std::string why
   return {.name = std::move(name), .value = {}, .low = {}, .high = {}, .unit = std::move(unit), .method = std::move(why)};
 }
 inline bool has_figure(const Metric& metric) { return metric.value || metric.low || metric.high; }
+inline bool is_bound(const Metric& metric) { return !metric.value && has_figure(metric); }
+// Turns a figure into a bound that has only this limit.
+inline void keep_limit(std::optional<double> Metric::*limit, Metric& metric) {
+  const std::optional<double> kept = metric.*limit;
+  metric.value = metric.low = metric.high = metric.band_low = metric.band_high = std::nullopt;
+  metric.*limit = kept;
+  metric.exact = false;
+}
 inline bool is_withheld(const Metric& metric) { return metric.origin == Origin::withheld; }
 
 using Metrics = std::vector<Metric>;

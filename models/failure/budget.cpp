@@ -12,7 +12,7 @@ BrokersIn::BrokersIn(const Site& site) {
   for (std::uint32_t b = 0; b < site.brokers.size(); ++b) {
     if (site.broker_cluster[b] == Site::nowhere) continue;
     brokers_[{Scope::broker, b}].push_back(b);
-    for (const Scope scope : {Scope::node, Scope::pool_in_zone, Scope::rack, Scope::zone, Scope::region, Scope::cluster}) {
+    for (const Scope scope : {Scope::node, Scope::pool_in_zone, Scope::spot_in_region, Scope::rack, Scope::zone, Scope::region, Scope::cluster}) {
       if (names_of(site, scope).empty()) continue;
       if (const Element whole = enclosing(site, {Scope::broker, b, 0}, scope); whole.scope == scope) brokers_[{scope, whole.a}].push_back(b);
     }

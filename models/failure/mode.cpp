@@ -26,6 +26,7 @@ Effect effect_named(const std::string& name) {
 }
 
 bool encloses(Scope to, Scope from) {
+  if (to == Scope::spot_in_region) return has_pool(from);
   switch (from) {
     case Scope::broker:
       return to == Scope::node || to == Scope::pool_in_zone || to == Scope::rack || to == Scope::zone || to == Scope::region || to == Scope::cluster;

@@ -1,6 +1,7 @@
 // Failure modes: what can happen to which elements, how often, for how long, and to what effect. One hyphenated name a mode.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -24,12 +25,14 @@ enum class Scope : std::uint8_t {
   zone_pair,
   region_pair,
   cluster,
-  broker_pair,   // In scripts only.
-  pool_in_zone,  // Every node of one pool in one zone: what a provider takes back together.
-  component,     // A process beside the brokers; see models/services.
-  external,      // A service that somebody else runs.
-  backbone,      // The provider's network between all regions and to the internet. There is one.
+  broker_pair,     // In scripts only.
+  pool_in_zone,    // Every node of one pool in one zone: what a provider takes back together.
+  component,       // A process beside the brokers; see models/services.
+  external,        // A service that somebody else runs.
+  backbone,        // The provider's network between all regions and to the internet. There is one.
+  spot_in_region,  // Every spot machine of one region, in all zones and pools. Its elements are numbered like the regions.
 };
+inline constexpr std::size_t scope_count = static_cast<std::size_t>(Scope::spot_in_region) + 1;
 
 // The effect called `name`, spelled as above with hyphens ("planned-stop"); stop when none is.
 Effect effect_named(const std::string& name);

@@ -23,6 +23,7 @@ const std::vector<std::string>& names_of(const Site& site, Scope scope) {
     case Scope::region_pair: return site.regions;
     case Scope::cluster: return site.clusters;
     case Scope::pool_in_zone: return site.pool_zones;
+    case Scope::spot_in_region: return site.spot_regions;
     case Scope::component: return site.processes;
     case Scope::external: return site.externals;
     case Scope::backbone: return site.backbones;
@@ -48,12 +49,14 @@ std::uint64_t key_of(const Site& site, const Mode& mode, const Element& element)
   return hash.value();
 }
 
-const std::string& pool_of(const Site& site, const Element& element) {
-  if (element.scope == Scope::broker) return site.node_pool[site.broker_node[element.a]];
-  if (element.scope == Scope::node) return site.node_pool[element.a];
-  const auto first = std::find(site.node_pool_zone.begin(), site.node_pool_zone.end(), element.a);
-  return site.node_pool[static_cast<std::size_t>(first - site.node_pool_zone.begin())];
+// The element must stand on the nodes of one pool.
+std::size_t first_node_of(const Site& site, const Element& element) {
+  if (element.scope == Scope::broker) return site.broker_node[element.a];
+  if (element.scope == Scope::node) return element.a;
+  return static_cast<std::size_t>(std::ranges::find(site.node_pool_zone, element.a) - site.node_pool_zone.begin());
 }
+
+const std::string& pool_of(const Site& site, const Element& element) { return site.node_pool[first_node_of(site, element)]; }
 
 constexpr std::uint64_t calendar_key = 0x7765656b;  // All who keep hours keep those of one week.
 
@@ -76,6 +79,8 @@ std::vector<Element> elements_of(const Site& site, const Mode& mode) {
   if (scope == Scope::backbone && mode.effect != Effect::cut_clients && site.regions.size() < 2) return elements;
   if (!is_pair(scope)) {
     for (std::uint32_t i = 0; i < n; ++i) elements.push_back(place_hit(site, {scope, i, 0}));
+    if (scope == Scope::spot_in_region)
+      std::erase_if(elements, [&](const Element& element) { return std::ranges::count(site.node_spot_region, element.a) == 0; });
     if (!mode.components.empty()) {
       SIM_CHECK(scope == Scope::component || scope == Scope::external, "a component's own mode hits what is no component");
       const std::vector<std::string>& of = scope == Scope::component ? site.process_component : site.external_component;
@@ -102,7 +107,7 @@ Named find_element(const Site& site, const std::vector<std::string>& names) {
     return static_cast<std::uint32_t>(std::find(list.begin(), list.end(), name) - list.begin());
   };
   for (const Scope scope : {Scope::broker, Scope::node, Scope::rack, Scope::zone, Scope::region, Scope::cluster, Scope::pool_in_zone,
-                            Scope::component, Scope::external, Scope::backbone}) {
+                            Scope::component, Scope::external, Scope::backbone, Scope::spot_in_region}) {
     const std::vector<std::string>& list = names_of(site, scope);
     const std::uint32_t a = place(list, names[0]);
     if (a == list.size()) continue;
@@ -126,6 +131,7 @@ Element enclosing(const Site& site, const Element& element, Scope to) {
   if (element.scope == Scope::region && to == Scope::region) return element;  // See place_hit().
   SIM_CHECK(encloses(to, element.scope), "a fault grows to what does not enclose it");
   const auto in = [&](Scope scope, std::uint32_t index) { return index == Site::nowhere ? element : Element{scope, index, 0}; };
+  if (to == Scope::spot_in_region) return in(to, site.node_spot_region[first_node_of(site, element)]);
   std::uint32_t at = element.a;
   if (element.scope == Scope::broker) {
     if (to == Scope::cluster) return in(to, site.broker_cluster[at]);

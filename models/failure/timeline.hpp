@@ -52,9 +52,11 @@ struct Site {
   // Beside the brokers: processes of one's own, and what others run; of each the component that it is an instance of.
   std::vector<std::string> processes, externals, process_component, external_component;
   std::vector<std::string> backbones{"backbone"};
-  std::shared_ptr<const StartTable> starts{};  // What a timeline adds to each stop. Null: nothing.
-  bool has_own_sites{};                        // A fault of the only hall of a site then hits the site.
-  std::vector<ReturnRules> returns{};          // Per cluster. Empty: all have the defaults.
+  std::shared_ptr<const StartTable> starts{};     // What a timeline adds to each stop. Null: nothing.
+  bool has_own_sites{};                           // A fault of the only hall of a site then hits the site.
+  std::vector<ReturnRules> returns{};             // Per cluster. Empty: all have the defaults.
+  std::vector<std::string> spot_regions{};        // Per region, the name of its spot machines: "spot/us-east-1".
+  std::vector<std::uint32_t> node_spot_region{};  // Per node, its region if it is a spot machine, and otherwise `nowhere`.
   static constexpr std::uint32_t nowhere = 0xffffffff;
 };
 

@@ -91,9 +91,9 @@ Watch::Watch(Services services, failure::Site site, std::vector<std::uint32_t> f
     tokens_.push_back(grace < graces_.size() ? std::optional(grace) : std::nullopt);
   }
 
-  constexpr Scope single[] = {Scope::broker,  Scope::node,         Scope::rack,      Scope::zone,    Scope::region,
-                              Scope::cluster, Scope::pool_in_zone, Scope::component, Scope::external};
-  by_scope_.resize(static_cast<std::size_t>(Scope::backbone) + 1);
+  constexpr Scope single[] = {Scope::broker,  Scope::node,         Scope::rack,      Scope::zone,     Scope::region,
+                              Scope::cluster, Scope::pool_in_zone, Scope::component, Scope::external, Scope::spot_in_region};
+  by_scope_.resize(failure::scope_count);
   for (const Scope scope : single) by_scope_[static_cast<std::size_t>(scope)].resize(failure::names_of(site_, scope).size());
   const auto at = [&](Scope scope, std::uint32_t index) -> Inside& { return by_scope_[static_cast<std::size_t>(scope)][index]; };
   const auto put = [&](std::uint32_t node, const auto& add) {
@@ -102,6 +102,8 @@ Watch::Watch(Services services, failure::Site site, std::vector<std::uint32_t> f
     add(at(Scope::zone, site_.node_zone[node]));
     add(at(Scope::region, site_.zone_region[site_.node_zone[node]]));
     add(at(Scope::pool_in_zone, site_.node_pool_zone[node]));
+    if (!site_.spot_regions.empty() && site_.node_spot_region[node] != failure::Site::nowhere)
+      add(at(Scope::spot_in_region, site_.node_spot_region[node]));
   };
   std::uint32_t own = 0, external = 0;
   for (std::uint32_t p = 0; p < services_.processes.size(); ++p) {

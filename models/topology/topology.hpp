@@ -37,6 +37,7 @@ struct Node {
   ZoneId zone;
   RackId rack;            // May not exist.
   std::string pool = {};  // The name of its kind of machine; empty where all are alike.
+  bool is_spot = false;   // The provider can take this machine back.
 };
 
 // The least class two places fall into decides their link, unless `pairs` names them.

@@ -64,6 +64,7 @@ Pipeline::Flow::Flow(const Deployment& deployment, const PipelineOptions& option
   brokers_.resize(brokers);
   for (std::size_t b = 0; b < brokers; ++b) {
     brokers_[b].machine = deployment.machine_of[b];
+    if (options.load.state_fsyncs) brokers_[b].usual_fsync = from_seconds(deployment.machines[brokers_[b].machine].flush.sample_mean_s());
     nodes_[deployment.machine_of[b]].brokers.push_back(static_cast<std::uint16_t>(b));
     // Were all gateways to begin with the same one, it would get as many commands at once as there are gateways.
     brokers_[b].next_partition = static_cast<std::uint32_t>(b % deployment.partitions.size());

@@ -8,6 +8,7 @@
 
 #include "models/workload/pipeline.hpp"
 #include "models/workload/pipeline_stations.hpp"
+#include "models/workload/slow_fsync.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/random.hpp"
 #include "sim/kernel/loop.hpp"
@@ -124,6 +125,7 @@ class Pipeline::Flow {
     int hidden = 0;                                                    // The cuts between it and its clients.
     std::uint32_t epoch = 0;
     Duration slower_disk{0};
+    Duration usual_fsync{0};           // The mean while no fault slows the disk. Only set if its clients can wait for it.
     Instant slower_until = never;      // When the speed of its disk changes next.
     bool is_disk_full = false;         // Because of a fault, whatever its log holds.
     std::uint32_t next_partition = 0;  // Of the commands that it takes in.
@@ -323,6 +325,9 @@ class Pipeline::Flow {
   void on_thread(std::uint32_t replica, Pending event);
   void next_round(std::uint32_t index);
   void answer(std::uint32_t index);
+  bool waits_for_disk(const Broker& broker) const {
+    return options_.load.state_fsyncs && awaited_fsync(broker.usual_fsync + broker.slower_disk) > 0ns;
+  }
   Instant applied_by_gateway(const Command& command) const;
 
   // pipeline_exports.cpp

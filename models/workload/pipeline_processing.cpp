@@ -59,18 +59,20 @@ void Pipeline::Flow::on_thread(std::uint32_t index, Pending event) {
 Instant Pipeline::Flow::applied_by_gateway(const Command& command) const {
   const Group& group = groups_[command.partition];
   const Broker& member = brokers_[command.gateway];
+  const Duration fsync = member.usual_fsync + member.slower_disk;
   Instant written = now();
   for (const std::uint32_t r : member.replicas) {
     const Replica& own = replicas_[r];
     if (own.partition != command.partition || own.durable >= group.processed) continue;
     const bool is_flushing = own.flushing == Flushing::running;
     if (is_flushing) written = std::max(written, own.flush_ends);
-    if (!is_flushing || own.flush_to < group.processed) written += member.slower_disk;
+    if (!is_flushing || own.flush_to < group.processed) written += fsync;
   }
   const double commits = (group.leader == command.gateway ? 0 : 1) + of_command(command).uniform(Slot{.term = apply_draw});
   const double fsyncs = options_.load.state_fsyncs.value_or(0) * commits;
-  const Instant applied = written + from_seconds(fsyncs * seconds(member.slower_disk));
-  return applied > member.slower_until ? std::min(applied, member.slower_until + member.slower_disk) : applied;
+  const Instant applied = written + from_seconds(fsyncs * seconds(fsync));
+  const bool recovers = applied > member.slower_until && awaited_fsync(member.usual_fsync) == 0ns;
+  return recovers ? std::min(applied, member.slower_until + fsync) : applied;
 }
 
 void Pipeline::Flow::answer(std::uint32_t index) {
@@ -89,7 +91,7 @@ void Pipeline::Flow::answer(std::uint32_t index) {
   const Slot slot{.term = answer_draw};
   command.received = brokers_[leader].machine == gateway.machine;
   Instant at = send(leader, command.gateway, bytes, of_command(command), slot, nullptr);
-  if (options_.load.state_fsyncs && gateway.slower_disk > 0ns) at = std::max(at, applied_by_gateway(command));
+  if (waits_for_disk(gateway)) at = std::max(at, applied_by_gateway(command));
   // Where no network is a limit, the gateway adds nothing to the way.
   if (network_limited_) return push(at, Kind::answer_in, rank_of(command, Kind::answer_in), index, 6);
   push(travel_to_or_from_client(command, at, to_client), Kind::client_in, rank_of(command, Kind::client_in), index, 6);

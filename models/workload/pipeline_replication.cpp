@@ -362,7 +362,7 @@ void Pipeline::Flow::advance(Group& group) {
   if (voters == 0 || voters < needed_by(group, voters)) return;
   const std::int64_t quorum_has = have[static_cast<std::size_t>(writes.awaited(voters, voters) - 1)];
   Replica& leader = replicas_[group.lead];
-  const bool writes_first = options_.load.state_fsyncs && brokers_[leader.broker].slower_disk > 0ns && flushes(leader);
+  const bool writes_first = waits_for_disk(brokers_[leader.broker]) && flushes(leader);
   if (!after) return commit_to(group, writes_first ? std::min(quorum_has, leader.durable) : quorum_has);
   if (quorum_has <= leader.wanted) return;
   leader.wanted = quorum_has;

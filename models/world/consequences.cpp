@@ -64,6 +64,10 @@ std::vector<std::uint32_t> Consequences::inside(failure::Scope scope, std::uint3
       brokers = brokers_of_.cluster[cluster_];
       std::erase_if(brokers, [&](std::uint32_t b) { return site_.node_pool_zone[site_.broker_node[b]] != index; });
       break;
+    case failure::Scope::spot_in_region:
+      brokers = brokers_of_.region[index];
+      std::erase_if(brokers, [&](std::uint32_t b) { return site_.node_spot_region[site_.broker_node[b]] != index; });
+      break;
     case failure::Scope::component:
     case failure::Scope::external: break;
   }

@@ -111,6 +111,7 @@ class Group {
   MemberSet in_service() const;
   // The voters that hold more than an empty log, whether they run or not.
   MemberSet voters_with_data() const;
+  MemberSet removed_with_data() const { return membership_.removed_with_data(); }
 
   // --- History ---
 

@@ -99,7 +99,7 @@ void Group::force(const Plan& plan, Instant t, MemberSet kept, std::uint16_t cau
   const Context c(plan, partition_, scratch);
   advance(plan, t, scratch);
   const MemberSet voters = configuration().voters();
-  kept &= voters - membership_.outside();
+  kept &= (voters - membership_.outside()) | membership_.removed_with_data();
   if (kept == 0) return;
   observer_.note_cause(cause);
   losses_.note_commits(cores_, view().with_valid_log());
@@ -109,6 +109,13 @@ void Group::force(const Plan& plan, Instant t, MemberSet kept, std::uint16_t cau
   // Learners may hold what the survivors lack, so they join again empty.
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (!has(voters | membership_.outside(), m)) expel(c, m);
+  for (raft::Member m = 0; m < c.group.members; ++m) {
+    if (!has(kept & membership_.outside(), m)) continue;
+    membership_.bring_inside(m);
+    if (!has(membership_.ready(), m)) continue;  // It starts with its broker.
+    environment_.alive = environment_.alive | only(m);
+    restart(c, m);
+  }
   membership_.discard_outside_data();
   for (raft::Member m = 0; m < c.group.members; ++m)
     if (has(kept & environment_.alive, m)) step(c, m, membership_.take_forced(m));

@@ -27,7 +27,8 @@ std::ptrdiff_t ended_before(const std::vector<failure::Change>& changes, Instant
 bool takes_nodes(const failure::Change& change) {
   using enum failure::Scope;
   const failure::Scope scope = change.element.scope;
-  return services::takes_away(change.effect) && (scope == node || scope == rack || scope == pool_in_zone || scope == zone || scope == region);
+  return services::takes_away(change.effect) &&
+         (scope == node || scope == rack || scope == pool_in_zone || scope == spot_in_region || scope == zone || scope == region);
 }
 
 }  // namespace

@@ -204,6 +204,7 @@ const std::vector<std::uint32_t>& Plan::brokers_at(failure::Scope scope, std::ui
     case Scope::region_pair: return brokers_of.region[index];
     case Scope::cluster: return brokers_of.cluster[index];
     case Scope::pool_in_zone: return brokers_of_pool_zone[index];
+    case Scope::spot_in_region: return spot_brokers[index];
     case Scope::backbone: return brokers_of.all;
     case Scope::component:
     case Scope::external: SIM_CHECK(false, "what runs beside the brokers is no part of their world"); break;
@@ -219,6 +220,9 @@ Plan::Plan(Options given) : options(std::move(given)), brokers_of(options), site
   site.starts = start_table_of(options, site);
   brokers_of_pool_zone.resize(site.pool_zones.size());
   for (std::uint32_t b = 0; b < options.brokers.size(); ++b) brokers_of_pool_zone[site.node_pool_zone[options.brokers[b].node.index()]].push_back(b);
+  spot_brokers = brokers_of.region;
+  for (std::vector<std::uint32_t>& brokers : spot_brokers)
+    std::erase_if(brokers, [&](std::uint32_t b) { return !options.topology.nodes[site.broker_node[b]].is_spot; });
   if (!options.services.capabilities.empty()) {
     std::vector<std::uint32_t> first{0};
     for (const Cluster& cluster : options.clusters) first.push_back(first.back() + static_cast<std::uint32_t>(cluster.partitions.size()));

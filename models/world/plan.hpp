@@ -116,6 +116,7 @@ struct Plan {
   std::vector<std::vector<std::uint32_t>> groups_of_broker;
   failure::Site site;                                            // Of the options.
   std::vector<std::vector<std::uint32_t>> brokers_of_pool_zone;  // As the site counts them.
+  std::vector<std::vector<std::uint32_t>> spot_brokers;          // Per region, the brokers on its spot machines.
   std::shared_ptr<const services::Watch> watch;                  // Of the services, where there are capabilities.
   // Polled every few thousand events, on each thread that simulates. May be empty.
   std::function<bool()> stopped{};

@@ -48,6 +48,7 @@ failure::Site site_of(const Options& options) {
     site.nodes.push_back(node.name);
     site.node_rack.push_back(node.rack.exists() ? node.rack.value : failure::Site::nowhere);
     site.node_zone.push_back(node.zone.value);
+    site.node_spot_region.push_back(node.is_spot ? options.topology.zones[node.zone.index()].region.value : failure::Site::nowhere);
     const std::string place = node.pool + '/' + options.topology.zones[node.zone.index()].name;
     const auto [known, fresh] = pool_zones.try_emplace(place, static_cast<std::uint32_t>(site.pool_zones.size()));
     site.node_pool.push_back(node.pool);
@@ -64,7 +65,10 @@ failure::Site site_of(const Options& options) {
     site.zones.push_back(zone.name);
     site.zone_region.push_back(zone.region.value);
   }
-  for (const auto& region : options.topology.regions) site.regions.push_back(region.name);
+  for (const auto& region : options.topology.regions) {
+    site.regions.push_back(region.name);
+    site.spot_regions.push_back("spot/" + region.name);
+  }
   for (const Cluster& cluster : options.clusters) site.clusters.push_back(cluster.name);
   for (std::size_t c = 0; c < options.clusters.size(); ++c) site.returns.push_back(return_rules_of(options, c));
   for (const services::Process& process : options.services.processes) {

@@ -131,7 +131,7 @@ void add_start_entries(failure::Scope scope, const failure::Site& site, const st
 failure::StartTable::Entries entries_of(const failure::Site& site, const std::vector<failure::StartSteps>& steps, const failure::StartTable& table) {
   failure::StartTable::Entries entries;
   using enum failure::Scope;
-  for (const failure::Scope scope : {broker, node, pool_in_zone, rack, zone, region, cluster})
+  for (const failure::Scope scope : {broker, node, pool_in_zone, spot_in_region, rack, zone, region, cluster})
     add_start_entries(scope, site, steps, table, entries[static_cast<std::size_t>(scope)]);
   return entries;
 }

@@ -260,6 +260,7 @@ void World::cut(const Element& element, Way way, int sign) {
       return;
     }
     case Scope::cluster: SIM_CHECK(false, "a cluster cannot be cut from itself"); break;
+    case Scope::spot_in_region:
     case Scope::pool_in_zone: SIM_CHECK(false, "a pool's nodes have no link of their own to the rest of their zone"); break;
     case Scope::component:
     case Scope::external: SIM_CHECK(false, "what runs beside the brokers is no part of their world");

@@ -170,6 +170,8 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
     const Candidate& design = one->candidate;
     const auto time = [&](const char* name) {
       const auto metric = design.evaluation->metric(0, name);
+      if (metric && is_bound(*metric) && metric->low && !is_all_data(*metric))
+        return analysis::Cell{"> " + analysis::time_said(*metric->low), metric->low};
       if (!metric || !metric->value) return analysis::Cell{metric ? "all data" : "-", {}};
       return analysis::Cell{*metric->value == 0 ? "0" : analysis::time_said(*metric->value), metric->value};
     };

@@ -46,8 +46,11 @@ std::vector<Shortfall> below_target(const Evaluation& evaluation, std::size_t cl
 // Empty unless the brokers survive a zone and their clients do not.
 Wording zone_warning(const Evaluation& design, std::size_t cluster) {
   const auto survives = design.metric(cluster, analysis::named::survives_zone), outage = design.metric(cluster, zone_outage_metric);
-  if (!survives || survives->value != 1.0 || !outage || outage->value <= seconds(longest_zone_outage)) return {};
-  return fmt::format("The brokers survive a lost zone, but requests fail for {} ({}).", analysis::time_said(outage->value.value_or(0)), outage->detail) +
+  if (!survives || survives->value != 1.0 || !outage) return {};
+  const double time_s = outage->value.value_or(outage->low.value_or(0));
+  if (time_s <= seconds(longest_zone_outage)) return {};
+  return fmt::format("The brokers survive a lost zone, but requests fail for {}{} ({}).", outage->value ? "" : "over ", analysis::time_said(time_s),
+                     outage->detail) +
          as_hint(" 'nines explain' suggests improvements.");
 }
 

@@ -21,10 +21,9 @@ struct QuorumRisk {
   std::vector<std::string> (*pools)(const Scenario&);
 };
 
-constexpr QuorumRisk spot_risk{check_named::spot, "spot machines", "Spot machines",
-                               "the provider can reclaim spot machines in several zones at once, which the downtime figure does not include", spot_pools};
-constexpr QuorumRisk disk_risk{check_named::disks, "ephemeral disks", "Ephemeral disks",
-                               "all data is lost if these brokers are replaced together, which the data loss figure does not include", pools_with_ephemeral_disks};
+constexpr QuorumRisk spot_risk{check_named::spot, "spot machines", "Spot machines", "the provider can reclaim spot machines in several zones at once", spot_pools};
+constexpr QuorumRisk disk_risk{check_named::disks, "ephemeral disks", "Ephemeral disks", "all data is lost if these brokers are replaced together",
+                               pools_with_ephemeral_disks};
 
 // The names of the clusters in which some partition has no quorum without those machines.
 std::vector<std::string> clusters_at(const QuorumRisk& risk, const Scenario& scenario) {

@@ -30,6 +30,7 @@ const char* word(Scope scope) {
     case Scope::node: return "node";
     case Scope::rack: return "rack";
     case Scope::pool_in_zone: return "pool in a zone";
+    case Scope::spot_in_region: return "shortage of spot machines";
     case Scope::zone: return "zone";
     case Scope::region: return "region";
     case Scope::zone_pair: return "link between zones";
@@ -53,6 +54,7 @@ std::string name_of(const failure::Site& site, const failure::Element& element, 
   const std::vector<std::string>& names = failure::names_of(site, element.scope);
   const std::string first = element.a < names.size() ? names[element.a] : std::to_string(element.a);
   if (element.scope == Scope::cluster) return "all of " + first;
+  if (element.scope == Scope::spot_in_region) return "spot machines of " + site.regions[element.a];
   if (element.scope == Scope::backbone) return "all links between regions";
   if (failure::is_pair(element.scope)) return "link " + first + " to " + (element.b < names.size() ? names[element.b] : std::to_string(element.b));
   return std::string(analysis::is_cut(effect) ? "network of " : "") + word(element.scope) + ' ' + first;
@@ -60,8 +62,8 @@ std::string name_of(const failure::Site& site, const failure::Element& element, 
 
 // The kinds of places that a unit consists of, widest first: zone, node, broker.
 std::vector<Scope> scopes_of(const analysis::Model& model, const Unit& unit) {
-  static const std::vector<Scope> widest{Scope::cluster, Scope::region, Scope::zone,      Scope::pool_in_zone, Scope::rack,
-                                         Scope::node,    Scope::broker, Scope::zone_pair, Scope::region_pair,  Scope::backbone};
+  static const std::vector<Scope> widest{Scope::cluster, Scope::region, Scope::spot_in_region, Scope::zone,        Scope::pool_in_zone, Scope::rack,
+                                         Scope::node,    Scope::broker, Scope::zone_pair,      Scope::region_pair, Scope::backbone};
   std::vector<Scope> scopes;
   for (const Scope scope : widest)
     if (std::any_of(unit.atoms.begin(), unit.atoms.end(), [&](std::uint32_t a) { return model.atoms[a].element.scope == scope; }))

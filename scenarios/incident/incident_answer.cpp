@@ -211,7 +211,7 @@ analysis::ShortAnswer answer_of(const Played& played, const Scenario& scenario) 
     answer.lines.push_back({"Outage", outage_words(outages)});
   const IncidentResult result = incident_result(played, scenario.clusters[played.incident.cluster]);
   add_stop(result, outages, answer);
-  if (std::string causes = other_causes(played, outages); !causes.empty()) {
+  if (std::string causes = other_causes(played, outages); !causes.empty() && !accepts_no_writes(scenario, played.world, played.incident.cluster)) {
     const bool has_one = std::ranges::any_of(outages, [](const OutageStatement& outage) { return !outage.why.empty(); });
     answer.lines.push_back({has_one ? "Other causes" : "Cause", std::move(causes)});
   }

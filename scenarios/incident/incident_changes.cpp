@@ -215,6 +215,7 @@ bool holds(const world::Options& world, const std::string& name, std::size_t bro
   const topology::Zone& zone = world.topology.zones[node.zone.index()];
   if (name == of.name || name == of.name.substr(0, of.name.find('/')) || name == node.name || name == zone.name) return true;
   if (name == world.topology.regions[zone.region.index()].name || name == node.pool + '/' + zone.name) return true;
+  if (node.is_spot && name == "spot/" + world.topology.regions[zone.region.index()].name) return true;
   return node.rack.exists() && name == world.topology.racks[node.rack.index()].name;
 }
 

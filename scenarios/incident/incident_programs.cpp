@@ -14,6 +14,7 @@
 #include "models/world/clients/ways.hpp"
 #include "scenarios/incident/incident_changes.hpp"
 #include "scenarios/incident/step_words.hpp"
+#include "scenarios/run/translate/cannot_work.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/schema/client_rules.hpp"
 
@@ -354,9 +355,12 @@ std::vector<workload::Change> program_changes(const Scenario& scenario, const In
   if (!world.services.components.empty()) {
     programs.add_gateways(changes);
     programs.add_storage_speed(changes);
-    programs.add_barriers(changes);
     without_exports = programs.without_exports();
   }
+  if (accepts_no_writes(scenario, world, incident.cluster))
+    changes.push_back({.at = Instant{}, .kind = Kind::access_lost, .loss = 1});
+  else if (!world.services.components.empty())
+    programs.add_barriers(changes);
   for (const Incident::ExportStop& stop : incident.export_stops) without_exports.push_back({Instant{stop.at}, Instant{stop.at + stop.duration}});
   add_merged(std::move(without_exports), Kind::export_stops, Kind::export_resumes, changes);
   return changes;

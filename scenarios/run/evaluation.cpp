@@ -35,6 +35,8 @@
 #include "scenarios/schema/basis.hpp"
 #include "scenarios/run/figures/impact_metrics.hpp"
 #include "analysis/stats/loss_kinds.hpp"
+#include "models/world/simulate.hpp"
+#include "sim/base/check.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -59,6 +61,29 @@ Result<void> has_short_elections(const world::Options& world) {
   return fail({}, "an election timeout above 5 min is too long for the analytical method; use --method simulate");
 }
 
+Result<void> has_rare_backlogs(const world::Options& world) {
+  if (!analysis::needs_simulated_disks(world)) return {};
+  return fail({},
+              "exports often stop again before the previous backlog is cleared, which the analytical method cannot follow; use --method simulate");
+}
+
+// Whether one replication takes more than a tenth of the time limit. The simulation would then end with too few for an answer.
+bool outlasts_time_limit(const Question& question) {
+  if (!question.max_time) return false;
+  const auto deadline = WallTime::clock::now() + *question.max_time / 10;
+  const auto plan = std::make_shared<world::Plan>(question.world);
+  plan->omits_twins = true;
+  plan->stopped = [&] { return WallTime::clock::now() >= deadline || (question.interrupted && question.interrupted()); };
+  try {
+    world::simulate(plan, question.provenance.seed, question.first);
+  } catch (const world::Stopped&) {
+    return true;
+  } catch (const BrokenInvariant&) {
+    return false;  // The simulation itself reports the broken invariant.
+  }
+  return false;
+}
+
 ChosenMethod choose_method(const Question& question, Request::Method requested) {
   using enum Request::Method;
   if (requested == simulate) return {simulate, "this command always simulates"};
@@ -67,6 +92,7 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   if (solvable) solvable = has_short_elections(question.world);
   const auto check_rest = requested == rare ? is_at_rest : is_at_rest_when_sampled;
   if (solvable) solvable = check_rest(question.world, question.provenance.seed);
+  if (solvable && requested != automatic) solvable = has_rare_backlogs(question.world);
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
   if (solvable && analysis::needs_simulated_disks(question.world))
     return {simulate, "exports often stop again before the previous backlog is cleared"};
@@ -129,6 +155,7 @@ class Evaluation::State {
   std::shared_ptr<const void> owner;  // Keeps the question's scenario alive.
   bool may_be_shortened = false;      // fit_to_unrest() has not seen the scenario. It takes too long for designs that are only priced.
   bool may_stop_early = false;
+  bool may_solve = false;       // See Request::may_solve.
   std::shared_ptr<State> base;  // See compare_with().
   const Question question;
   const std::shared_ptr<SharedWork> shared;
@@ -138,6 +165,8 @@ class Evaluation::State {
   const ChosenMethod& chosen() {
     return once(chosen_, [&] {
       ChosenMethod choice = choose_method(question, requested_);
+      if (may_solve && outlasts_time_limit(question) && choose_method(question, Request::Method::exact).refusal.empty())
+        choice = {Request::Method::exact, "a simulation would not finish within the time limit"};
       log_decision(question, std::string("method ") + word(choice.method) + ", because " + choice.why);
       return choice;
     });
@@ -266,6 +295,7 @@ class Evaluation::State {
 
   analysis::Report simulated_report() {
     Question fitted = question;
+    if (may_solve && fitted.max_time) *fitted.max_time -= WallTime::clock::now() - start;
     if (may_be_shortened) {
       Scenario scenario = *question.scenario;
       fit_to_unrest(scenario);
@@ -297,10 +327,6 @@ class Evaluation::State {
       report.metrics = calculated({analysis::named::throughput_healthy});
     }
     conclude_report(*question.scenario, question.world, costs(), report, disasters);
-    if (is_solved() && analysis::needs_simulated_disks(question.world)) {
-      const Wording why = "Exports often stop again before the previous backlog is cleared, so this method understates the time with full disks.";
-      raise_alarm(worded_alarm(analysis::Alarm::Kind::unsolved, {}, why + as_hint(" Use --method simulate.")), report);
-    }
     report_outcome(outcome, report);
     report.subject.asked_level = question.level;
     report.subject.nothing_fails = is_solved() && question.world.modes.empty();
@@ -422,6 +448,7 @@ Evaluation Evaluator::evaluate(const Source& source, const Request& request) con
   if (inputs.trace) question.provenance.attachments.push_back({source.scenario().trace->file, inputs.trace->text});
   Evaluation evaluation = evaluate(std::move(question), method_for(source.scenario(), request), request.effort);
   evaluation.state_->owner = std::make_shared<const Source>(source);
+  evaluation.state_->may_solve = request.may_solve;
   evaluation.state_->may_stop_early = follows_decision(request);
   return evaluation;
 }

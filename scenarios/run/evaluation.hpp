@@ -48,6 +48,7 @@ struct Request {
   std::function<void(const Progress&)> progress{};
   Merge also{};
   bool judges_all{};  // `automatic` also simulates if the solver has no figure for a line of `expect:`.
+  bool may_solve{};   // `simulate` gives way to the solver if the simulation is too slow for `max_time`.
   bool also_weighs_twins{};
   std::shared_ptr<EarlierWork> earlier{};
 };

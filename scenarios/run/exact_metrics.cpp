@@ -326,6 +326,7 @@ std::vector<analysis::PartitionGaps> partition_gaps(const Gaps& gaps) {
       return analysis::Gap{share.value, share.low, share.high};
     };
     all.push_back({.some = gap(sum.some()), .every = gap(sum.every()), .mean = gap(sum.of_mean())});
+    for (std::size_t m = 0; m < sum.modes(); ++m) all.back().by_mode.push_back(sum.some_of(m).value);
   }
   return all;
 }
@@ -402,7 +403,8 @@ void put_availability(const world::Options& world, const Structure& structure, c
   for (std::size_t c = 0; c < world.clusters.size(); ++c) {
     const analysis::QuorumKinds kinds = quorum_kinds(structure.model(), structure.solver(c), world.modes, solved[c].some);
     put_solved_kinds(world, c, kinds, gaps.lives() >= 2 ? &gaps.of[c] : nullptr, report.metrics);
-    if (gaps.lives() >= 2 && is_only_bounded(solved[c].some, gaps.of[c].some().value)) keep_only_bounds(metric_prefix(world, c), report.metrics);
+    if (gaps.lives() >= 2 && is_only_bounded(solved[c].some, gaps.of[c].some().value))
+      keep_only_bounds(solved[c].some, metric_prefix(world, c), report.metrics);
   }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "analysis/exact/procedures/only_bounded.hpp"
 #include "analysis/rare/episodes/episode_estimates.hpp"
 #include "analysis/stats/fault_kinds.hpp"
 #include "analysis/stats/known_metrics.hpp"
@@ -31,6 +32,7 @@ std::optional<double> systemic_gaps(const world::Options& world, const analysis:
 analysis::QuorumParts solved_losses(const analysis::QuorumKinds& quorum, const analysis::Metric& total) {
   const auto part = [&](const analysis::Recurring& lost) {
     const double value = lost.per_s * seconds(year), off = lost.per_s_off * seconds(year);
+    if (is_incomplete(lost)) return analysis::Estimate{{}, std::max(0.0, value - off), {}, "only a bound, because not every state was examined"};
     return analysis::Estimate{value, std::max(0.0, value - off), total.high ? std::optional(value + off) : std::nullopt, total.method};
   };
   return {part(quorum.infrastructure), part(quorum.systemic)};

@@ -85,7 +85,7 @@ std::vector<analysis::PartitionGaps> simulated_gaps(const world::Options& world,
   std::vector<analysis::PartitionGaps> gaps;
   for (std::size_t c = 0; c < world.clusters.size(); ++c) {
     const analysis::Summary::Excess excess = episodes != nullptr ? episodes->excess(c) : summary.excess(c);
-    gaps.push_back({.some = gap(excess.all), .every = gap(excess.any), .mean = gap(excess.mean)});
+    gaps.push_back({.some = gap(excess.all), .every = gap(excess.any), .mean = gap(excess.mean), .by_mode = summary.excess_by_mode(c)});
   }
   return gaps;
 }

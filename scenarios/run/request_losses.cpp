@@ -57,8 +57,11 @@ SharesByMode with_slow_brokers(SharesByMode shares, const Evaluation& evaluation
   const world::Options& world = evaluation.world();
   if (!slows_brokers(world)) return shares;
   const workload::Deployment deployment = deployment_of(evaluation.scenario(), world, cluster);
+  const auto name_of = [&](std::size_t mode) {
+    return mode < world.modes.size() ? world.modes[mode].name : world.script[mode - world.modes.size()].mode;
+  };
   for (const analysis::SlowBrokers& slow : slow_study(evaluation.scenario(), world, cluster, deployment).figures(world).modes)
-    if (slow.failed > 0) shares[world.modes[slow.mode].name] += slow.failed;
+    if (slow.failed > 0) shares[name_of(slow.mode)] += slow.failed;
   return shares;
 }
 

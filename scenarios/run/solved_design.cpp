@@ -168,7 +168,8 @@ const LoadAnswer& SolvedDesign::load_for_alarms() {
   constexpr std::uint64_t few_partitions = 12;
   const std::uint64_t enough = enough_replications(), some = std::max(fewest_for_an_interval, enough / 6);
   const bool has_few = std::ranges::all_of(question_.world.clusters, [](const auto& one) { return one.partitions.size() <= few_partitions; });
-  if (!calculated.exceeds_what_is_left() && shortfall(enough / (has_few ? 6 : 25)) < negligible) return calculated;
+  const std::uint64_t few = enough / (has_few ? 6 : 25);
+  if (!calculated.exceeds_what_is_left() && shortfall(few) < negligible) return load_over(few);
   return load_over(effort_ == Request::Effort::ranking && shortfall(some) > obvious ? some : enough);
 }
 

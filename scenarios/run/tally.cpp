@@ -212,6 +212,7 @@ analysis::Report Tally::look(const Known& known) const {
   summary_.put_promises(report.metrics);
   set_origins(report.metrics, analysis::Origin::simulated);
   put_assumed_shares(known.world, report.metrics);
+  add_database_failovers(known.world, report.metrics);
   put_usual_recoveries(known.world, report.metrics);
   add_standby_losses(known.world, report.metrics);
   for (const analysis::Metrics* calculated : {&known.data_losses, &known.recoveries}) reconcile(*calculated, summary_.totals().years, report);

@@ -120,6 +120,7 @@ void resolve(const Document& document, const Catalogs& catalogs, Scenario& scena
   resolve_topology(document, catalogs, scenario, context);
   resolve_clusters(document, catalogs, scenario, context);
   resolve_costs(document, catalogs, scenario, context);
+  keep_data_on_ecs_hosts(document, scenario, context);
   resolve_faults(document, catalogs, scenario, context);
   resolve_rest(document, scenario, context);
   check_operations_of_in_sync(scenario, context);

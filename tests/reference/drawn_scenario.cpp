@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
@@ -12,15 +13,47 @@
 namespace nines::reference {
 namespace {
 
+// The keys that only drawn_with_all_keys() uses. The texts for the disks, the cluster and the repairs begin with a comma.
+struct FurtherKeys {
+  enum class Pool : std::uint8_t { none, main, other };
+  Pool spot = Pool::none;            // With `other`, the brokers run on both pools.
+  Pool second_cluster = Pool::none;  // A copy of the first cluster.
+  std::string of_disks, of_cluster, of_repairs, of_evictions;
+  double election_timeout_s = 0;
+
+  bool has_other_pool() const { return spot == Pool::other || second_cluster == Pool::other; }
+};
+
+FurtherKeys further_keys(std::uint64_t seed) {
+  fuzz::Dice dice(seed, 80);
+  const auto pool = [&] {
+    return dice.chance(0.65) ? FurtherKeys::Pool::none : dice.chance(0.5) ? FurtherKeys::Pool::main : FurtherKeys::Pool::other;
+  };
+  FurtherKeys keys;
+  keys.spot = pool();
+  keys.second_cluster = pool();
+  if (dice.chance(0.2)) keys.of_disks = dice.chance(0.7) ? ", lifetime: pod" : ", lifetime: container";
+  if (dice.chance(0.35)) keys.of_cluster = dice.chance(0.5) ? ", placement: across-zones" : ", placement: random";
+  if (dice.chance(0.25)) keys.election_timeout_s = dice.magnitude(3.0, 20.0);
+  if (dice.chance(0.15)) keys.of_repairs += ", repair: {crews: 1}";
+  if (dice.chance(0.2)) keys.of_repairs += ", arrival: {weibull: {shape: 0.7}}";
+  if (dice.chance(0.15)) keys.of_repairs += ", ends: node";
+  keys.of_evictions = fmt::format("rate: {:.2f}/year", dice.magnitude(1.0, 12.0));
+  return keys;
+}
+
 class ScenarioDrawer {
  public:
-  ScenarioDrawer(std::uint64_t seed, bool is_kafka) : seed_(seed), dice_(seed, 0), is_kafka_(is_kafka) {}
+  ScenarioDrawer(std::uint64_t seed, bool is_kafka, FurtherKeys further = {})
+      : seed_(seed), dice_(seed, 0), is_kafka_(is_kafka), further_(std::move(further)) {}
 
   // Each draw has a statement of its own, because the order in which arguments are evaluated is unspecified.
   std::string text(const std::string& catalog) {
     std::string text = fmt::format("apiVersion: nines/v1\nkind: Scenario\nmetadata: {{name: drawn-{}}}\ncatalogs: {{faults: {}}}\n", seed_, catalog);
     text += cluster();
     text += operations();
+    if (further_.spot != FurtherKeys::Pool::none)
+      text += further_.spot == FurtherKeys::Pool::main ? "costs: {purchase: spot}\n" : "costs: {pools: {other: {purchase: spot}}}\n";
     if (catalog == "none") text += faults();
     return text;
   }
@@ -69,13 +102,27 @@ class ScenarioDrawer {
     const std::string product = sibling_of(profile);
     const Members members = is_kafka_ ? in_sync_rules(brokers, replicas) : members_of(product, replicas);
     const int all_brokers = brokers + members.learners;
-    return fmt::format(
-        "topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: "
-        "32Gi{}}}}}}}\n"
-        "cluster: {{profile: {}, brokers: {}, partitions: {}, replication: {}, spread: {}, state: {}, load: {}, {}}}\n",
-        fmt::join(regions, ", "), has_outside_clients_ ? "outside" : "inside", fmt::join(all, ", "), std::max(all_brokers, regions_ * zones_),
-        lifetime(), product + members.keys + readiness(product), all_brokers, partitions, replicas,
-        (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients() + history());
+    const std::string pool = fmt::format("{{zones: [{}], nodes: {}, type: m6i.xlarge, disk: {{type: gp3, size: 32Gi{}}}}}", fmt::join(all, ", "),
+                                         std::max(all_brokers, regions_ * zones_), lifetime());
+    const std::string keys = fmt::format("profile: {}, brokers: {}, partitions: {}, replication: {}, spread: {}, state: {}, load: {}, {}",
+                                         product + members.keys + readiness(product), all_brokers, partitions, replicas,
+                                         (brokers + partitions) % 2 == 0 ? "zone" : "scheduler", state, load, clients() + history());
+    return fmt::format("topology:\n  regions: [{}]\n  clients: {}\n  nodePools: {{main: {}{}}}\n", fmt::join(regions, ", "),
+                       has_outside_clients_ ? "outside" : "inside", pool, further_.has_other_pool() ? ", other: " + pool : "") +
+           clusters_with(keys + further_.of_cluster + timers(profile));
+  }
+
+  std::string clusters_with(const std::string& keys) const {
+    using enum FurtherKeys::Pool;
+    const char* pools = !further_.has_other_pool() ? "" : further_.spot == other ? ", nodePool: [main, other]" : ", nodePool: main";
+    if (further_.second_cluster == none) return fmt::format("cluster: {{{}{}}}\n", keys, pools);
+    return fmt::format("clusters:\n  one: {{{0}{1}}}\n  two: {{{0}, nodePool: {2}}}\n", keys, pools, further_.second_cluster == other ? "other" : "main");
+  }
+
+  // The other products have fixed timers, or more of them that must fit together.
+  std::string timers(const std::string& profile) const {
+    if (further_.election_timeout_s <= 0 || !(is_zeebe_ || profile.starts_with("etcd"))) return {};
+    return fmt::format(", raft: {{electionTimeout: {:.0f}s}}", further_.election_timeout_s);
   }
 
   // Vault and Nomad take some of Consul's draws. The result may include further keys of the cluster.
@@ -88,7 +135,7 @@ class ScenarioDrawer {
   }
 
   // A local disk, which a replaced node loses.
-  std::string lifetime() const { return fuzz::Dice(seed_, 74).chance(0.15) ? ", lifetime: node" : ""; }
+  std::string lifetime() const { return fuzz::Dice(seed_, 74).chance(0.15) ? ", lifetime: node" : further_.of_disks; }
 
   // A Vault that is unsealed by hand has its own `start` already.
   std::string readiness(const std::string& product) const {
@@ -246,7 +293,8 @@ class ScenarioDrawer {
   }
 
   std::string faults() {
-    std::string text = "faults:\n  repair: {scope: node, effect: stop, rate: 4/year, duration: " + law(1800, 50'000) + "}\n";
+    std::string text = "faults:\n  repair: {scope: node, effect: stop, rate: 4/year, duration: " + law(1800, 50'000) + further_.of_repairs + "}\n";
+    if (further_.spot != FurtherKeys::Pool::none) text += "  eviction: {" + further_.of_evictions + "}\n";
     if (replaces_nodes_) text += "  node-replacement: {scope: node, effect: stop, rate: 4/year, duration: 15min}\n";
     if (has_programs_) text += "  program: {scope: component, effect: stop, rate: 12/year, duration: {exponential: {mean: 10min}}}\n";
     for (int left = dice_.between(2, 4); left > 0; --left) {
@@ -262,6 +310,7 @@ class ScenarioDrawer {
   std::uint64_t seed_;
   fuzz::Dice dice_;
   bool is_kafka_;
+  FurtherKeys further_;
   int regions_ = 1, zones_ = 1;
   bool has_programs_ = false;
   bool is_zeebe_ = false, can_fail_over_ = false, has_load_ = false, has_racks_ = false, has_outside_clients_ = false, replaces_nodes_ = false;
@@ -270,6 +319,7 @@ class ScenarioDrawer {
 }  // namespace
 
 std::string drawn_scenario(std::uint64_t seed) { return ScenarioDrawer(seed, seed >= first_kafka_seed).text("none"); }
+std::string drawn_with_all_keys(std::uint64_t seed) { return ScenarioDrawer(seed, false, further_keys(seed)).text("none"); }
 std::string drawn_with_catalog(std::uint64_t seed) { return ScenarioDrawer(seed, seed >= first_kafka_seed).text("public-cloud"); }
 
 }  // namespace nines::reference

@@ -16,12 +16,12 @@
 #include <gmock/gmock.h>
 
 #include "analysis/exact/combine.hpp"
-#include "analysis/exact/full_disks.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
 #include "scenarios/run/exact_answer.hpp"
+#include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/solved.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/reference/drawn_scenario.hpp"
@@ -30,10 +30,10 @@
 namespace nines::scenarios {
 namespace solver_against_years_test {
 
-// All 100 scenarios have up to 500 comparisons. By Bonferroni's inequality, they raise a false alarm in 1 of 100 runs if each has this level, and the
+// All 100 scenarios have up to 1,000 comparisons. By Bonferroni's inequality, they raise a false alarm in 1 of 100 runs if each has this level, and the
 // usual scenarios in 1 of 1,000. The level is approximate, because sums of years and of samples are only nearly normal.
-constexpr double level = 1 - 0.01 / 500;
-constexpr double errors = 4.27;  // The normal quantile of that level, on both sides.
+constexpr double level = 1 - 0.01 / 1000;
+constexpr double errors = 4.42;  // The normal quantile of that level, on both sides.
 constexpr double enough_events = 30;
 
 struct Drawn {
@@ -44,7 +44,7 @@ struct Drawn {
 // The first scenario of a number that the solver accepts.
 Drawn solvable(std::uint64_t number) {
   for (std::uint64_t seed = 100 * number;; ++seed) {
-    std::string text = reference::drawn_scenario(seed);
+    std::string text = reference::drawn_with_all_keys(seed);
     if (const char* folder = std::getenv("NINES_DRAWN_FOLDER")) std::ofstream(fmt::format("{}/drawn-{}.yaml", folder, seed)) << text;
     auto scenario = read_scenario(text, "drawn.yaml", embedded_catalogs());
     if (!scenario) throw std::runtime_error(scenario.error().front().what + '\n' + text);
@@ -66,11 +66,32 @@ struct Yearly {
   double variance() const { return std::max(0.0, squares - sum * mean()) / (years - 1); }
 };
 
-struct Years {
+struct ClusterYears {
   Yearly downtime, quorum_losses, data_losses;
   Yearly failed;                    // Commands, as minutes of the load.
   std::vector<double> failovers_s;  // Ascending.
   double failover_episodes = 0;
+
+  void add(const world::Plan& plan, std::size_t cluster, const world::Record& record, const analysis::ClusterEpisodes& seen) {
+    double minutes = 0;
+    for (const analysis::Episode& outage : seen.down) minutes += seconds(outage.length) / 60;
+    downtime.add(minutes, seen.down.size());
+    double failed_s = 0;
+    for (const world::FailedCommands& period : record.failed_commands) failed_s += period.cluster == cluster ? period.failed_s : 0;
+    failed.add(failed_s / 60, static_cast<std::size_t>(std::ranges::count(record.failed_commands, cluster, &world::FailedCommands::cluster)));
+    quorum_losses.add(static_cast<double>(seen.quorum_loss.size()), seen.quorum_loss.size());
+    data_losses.add(static_cast<double>(seen.data_loss.size()), seen.data_loss.size());
+    for (const world::Failover& failover : record.failovers)
+      if (plan.groups[failover.partition.index()].cluster == cluster) failovers_s.push_back(seconds(failover.duration));
+    failover_episodes += static_cast<double>(seen.failover.size());
+  }
+};
+
+struct Years {
+  std::vector<ClusterYears> clusters;
+  Yearly without_every_cluster;  // In minutes.
+
+  double count() const { return clusters.front().downtime.years; }
 };
 
 // As many years as a fixed number of protocol events allows.
@@ -79,48 +100,58 @@ Years years_of(const world::Options& world) {
   constexpr std::uint64_t most_years = 2000, least_years = 20;
   const auto plan = std::make_shared<const world::Plan>(world);
   analysis::Reducer reducer(world);
-  Years years;
+  Years years{std::vector<ClusterYears>(world.clusters.size()), {}};
   for (std::uint64_t number = 0, events = 0; number < least_years || (number < most_years && events < most_events); ++number) {
     const world::Record record = world::simulate(plan, testing_worlds::test_seed(), number);
     events += record.events;
-    const analysis::ClusterEpisodes& seen = reducer.reduce(record).front();
+    const auto seen = reducer.reduce(record);
+    for (std::size_t c = 0; c < seen.size(); ++c) years.clusters[c].add(*plan, c, record, seen[c]);
     double minutes = 0;
-    for (const analysis::Episode& outage : seen.down) minutes += seconds(outage.length) / 60;
-    years.downtime.add(minutes, seen.down.size());
-    double failed_s = 0;
-    for (const world::FailedCommands& failed : record.failed_commands) failed_s += failed.failed_s;
-    years.failed.add(failed_s / 60, record.failed_commands.size());
-    years.quorum_losses.add(static_cast<double>(seen.quorum_loss.size()), seen.quorum_loss.size());
-    years.data_losses.add(static_cast<double>(seen.data_loss.size()), seen.data_loss.size());
-    for (const world::Failover& failover : record.failovers) years.failovers_s.push_back(seconds(failover.duration));
-    years.failover_episodes += static_cast<double>(seen.failover.size());
+    std::size_t outages = 0;
+    for (const services::CapabilityOutage& outage : record.capability_outages) {
+      if (world.services.capabilities[outage.capability].name != analysis::named::every_cluster) continue;
+      minutes += seconds(outage.mean) / 60;
+      ++outages;
+    }
+    years.without_every_cluster.add(minutes, outages);
   }
-  std::sort(years.failovers_s.begin(), years.failovers_s.end());
+  for (ClusterYears& cluster : years.clusters) std::ranges::sort(cluster.failovers_s);
   return years;
 }
 
 // The solver's figure. Its limits consist of bounds for its approximations and a 95 % interval for its sampled elections.
 struct Solved {
   std::string name;
-  double value = 0, low = 0, high = 0;
+  std::optional<double> value{};  // Absent for a bound.
+  double low = 0, high = 0;
   double error = 0;  // The standard error of the sampled part.
 };
 
-Solved figure_of(const analysis::Metrics& metrics, const char* name, double error = 0) {
+// A cluster that cannot lose data has no such metric, which counts as 0.
+Solved figure_of(const analysis::Metrics& metrics, const std::string& name, double error = 0) {
   const analysis::Metric* metric = analysis::find(metrics, name);
-  if (metric == nullptr) return {.name = name};
-  return {name, metric->value.value_or(0), metric->low.value_or(0), metric->high.value_or(metric->low.value_or(0)), error};
+  if (metric == nullptr) return {.name = name, .value = 0};
+  return {name, metric->value, metric->low.value_or(0), metric->high.value_or(metric->value.value_or(infinity)), error};
+}
+
+// The minutes a year that an uptime lacks.
+Solved minutes_without(const analysis::Metrics& metrics, const std::string& name, double error) {
+  const analysis::Metric* up = analysis::find(metrics, name);
+  if (up == nullptr) return {.name = name, .value = 0};
+  const auto minutes = [](double share) { return (1 - share) * seconds(year) / 60; };
+  return {name, up->value ? std::optional(minutes(*up->value)) : std::nullopt, minutes(up->high.value_or(1)), minutes(up->low.value_or(0)), error};
 }
 
 // Collects one line for each figure that differs.
 class Comparison {
  public:
-  // A miss if the simulated range lies outside the solver's limits.
+  // A miss if the simulated range lies outside the solver's limits. However wide these are, an estimate must not be off by a factor of two.
   void of_range(const Solved& solved, double seen, double least, double most) {
-    const std::string line = fmt::format("{}: solved {:.4g} ({:.4g} to {:.4g}), simulated {:.4g} ({:.4g} to {:.4g})", solved.name, solved.value,
-                                         solved.low, solved.high, seen, least, most);
+    const std::string line = fmt::format("{}: solved {:.4g} ({:.4g} to {:.4g}), simulated {:.4g} ({:.4g} to {:.4g})", solved.name,
+                                         solved.value.value_or(NAN), solved.low, solved.high, seen, least, most);
     std::cout << "  " << line << '\n';
-    if (solved.low > most || solved.high < least) misses_.push_back(line);
+    const bool is_far_off = solved.value && (*solved.value > 2 * most || 2 * *solved.value < least);
+    if (solved.low > most || solved.high < least || is_far_off) misses_.push_back(line);
   }
 
   // The noise of both sides is independent. The solver's limits already contain 1.96 of its own standard errors.
@@ -139,10 +170,10 @@ class Comparison {
 };
 
 // Both sides get an interval of the test's level.
-void compare_p99(const SolvedWorld& solved, const Years& years, Comparison& comparison) {
+void compare_p99(const SolvedWorld& solved, std::size_t cluster, const std::string& prefix, const ClusterYears& years, Comparison& comparison) {
   if (years.failover_episodes < enough_events) return;
-  Solved p99 = figure_of(solved.report.metrics, analysis::named::failover_p99);
-  if (const auto wide = solved.gaps.front().failover_times().percentile(0.99, level)) {
+  Solved p99 = figure_of(solved.report.metrics, prefix + analysis::named::failover_p99);
+  if (const auto wide = solved.gaps[cluster].failover_times().percentile(0.99, level)) {
     p99.low = std::min(p99.low, wide->low);
     p99.high = std::max(p99.high, wide->high);
   }
@@ -151,33 +182,40 @@ void compare_p99(const SolvedWorld& solved, const Years& years, Comparison& comp
   comparison.of_range(p99, at(0.99), at(0.99 - off), 0.99 + off < 1 ? at(0.99 + off) : seconds(year));
 }
 
+// Years that lack the rare long outages understate their own variance.
+double least_variance_of(const world::Options& world, std::size_t cluster, const ClusterYears& years) {
+  if (years.quorum_losses.events >= 10 * enough_events) return 0;
+  return analysis::variance_of_losses(analysis::model_of(world).value(), cluster, world.modes) * seconds(year) / 3600;
+}
+
 // Solves `world`, and returns one line for each figure that differs from the simulated years. Tests of omissions pass an incomplete world.
 std::vector<std::string> misses_of(const Scenario& scenario, const world::Options& world, const Years& years) {
   namespace named = analysis::named;
   Question question{.scenario = &scenario, .world = world, .provenance = {}};
   question.provenance.seed = testing_worlds::test_seed();
-  if (years.downtime.years < 100) question.relative_error = 1;  // Where years are so slow to simulate, single faults are too.
+  if (years.count() < 100) question.relative_error = 1;  // Where years are so slow to simulate, single faults are too.
   Outcome outcome;
   const SolvedWorld solved = solve_world(question, WallTime::clock::now(), outcome, {.relative_error = question.relative_error.value_or(gaps_relative_error)});
-  const analysis::GapSum& gaps = solved.gaps.at(0);
+  const analysis::Metrics& metrics = solved.report.metrics;
   const double minutes_a_year = seconds(year) / 60;
   Comparison comparison;
-  // With frequent full disks, --method exact raises an alarm.
-  if (!analysis::needs_simulated_disks(world)) {
-    // Years that lack the rare long outages understate their own variance.
-    const double of_rare_losses = analysis::variance_of_losses(analysis::model_of(world).value(), 0, world.modes) * seconds(year) / 3600;
-    const double least_variance = years.quorum_losses.events < 10 * enough_events ? of_rare_losses : 0;
-    comparison.of_sum(figure_of(solved.report.metrics, named::downtime, gaps.some().error * minutes_a_year), years.downtime, least_variance);
-    Solved failed{.name = "failed commands", .error = std::max(gaps.of_mean().error, gaps.every().error) * minutes_a_year};
-    if (const analysis::Metric* served = analysis::find(solved.report.metrics, named::requests_succeeded); served != nullptr && served->low) {
-      const auto minutes = [&](std::optional<double> share) { return (1 - share.value_or(1)) * minutes_a_year; };  // A bound has only `low`.
-      failed = {failed.name, minutes(served->value), minutes(served->high), minutes(served->low), failed.error};
-    }
-    comparison.of_sum(failed, years.failed, least_variance);
+  double all_errors = 0, all_variances = 0;
+  for (std::size_t c = 0; c < world.clusters.size(); ++c) {
+    const std::string prefix = metric_prefix(world, c);
+    const analysis::GapSum& gaps = solved.gaps.at(c);
+    const ClusterYears& seen = years.clusters[c];
+    const double least_variance = least_variance_of(world, c, seen);
+    const double error = gaps.some().error * minutes_a_year, error_of_requests = std::max(gaps.of_mean().error, gaps.every().error) * minutes_a_year;
+    comparison.of_sum(figure_of(metrics, prefix + named::downtime, error), seen.downtime, least_variance);
+    comparison.of_sum(minutes_without(metrics, prefix + named::requests_succeeded, error_of_requests), seen.failed, least_variance);
+    comparison.of_sum(figure_of(metrics, prefix + named::quorum_per_year), seen.quorum_losses, seen.quorum_losses.mean());
+    comparison.of_sum(figure_of(solved.durability, prefix + named::data_loss), seen.data_losses, seen.data_losses.mean());
+    compare_p99(solved, c, prefix, seen, comparison);
+    all_errors += error;
+    all_variances += least_variance;
   }
-  comparison.of_sum(figure_of(solved.report.metrics, named::quorum_per_year), years.quorum_losses, years.quorum_losses.mean());
-  comparison.of_sum(figure_of(solved.durability, named::data_loss), years.data_losses, years.data_losses.mean());
-  compare_p99(solved, years, comparison);
+  const std::string of_all = fmt::format("capability.{}.uptime", named::every_cluster);
+  comparison.of_sum(minutes_without(metrics, of_all, all_errors), years.without_every_cluster, all_variances);
   return comparison.misses();
 }
 
@@ -199,7 +237,7 @@ TEST_P(SolverAgainstYears, AgreeWithinTheMargin) {
   const Drawn drawn = solvable(GetParam());
   const world::Options world = to_world(drawn.scenario);
   const Years years = years_of(world);
-  std::cout << drawn.scenario.metadata.name << ", " << years.downtime.years << " years\n";
+  std::cout << drawn.scenario.metadata.name << ", " << years.count() << " years\n";
   EXPECT_THAT(misses_of(drawn.scenario, world, years), testing::IsEmpty()) << drawn.text;
 }
 INSTANTIATE_TEST_SUITE_P(Drawn, SolverAgainstYears, testing::ValuesIn(numbers()), testing::PrintToStringParamName());

@@ -9,13 +9,19 @@
 
 namespace nines::analysis {
 
+// Whether the states that the solver did not examine can add a notable part. The solved figures are then only lower bounds.
 // `beside` is the share of time that is lost with the quorum intact.
-inline bool is_only_bounded(const Recurring& lost, double beside) { return lost.off > lost.fraction + beside; }
+inline bool is_incomplete(const Recurring& lost, double beside = 0) {
+  constexpr double notable = 0.02, negligible = 1e-10;
+  return lost.unexamined > notable * (lost.fraction + beside) + negligible;
+}
+inline bool is_only_bounded(const Recurring& lost, double beside) { return lost.off > lost.fraction + beside || is_incomplete(lost, beside); }
 
-// Whether this holds for the quorum of some cluster that heals itself.
+// Whether this holds for the quorum of some cluster.
 bool has_only_bounded_quorum(const world::Options& options);
 
-// Leaves only the cautious limit of a cluster's uptimes, downtimes and quorum losses.
-void keep_only_bounds(const std::string& prefix, Metrics& metrics);
+// Turns a cluster's uptimes, downtimes and quorum losses into bounds. If the solution is incomplete, they keep both limits.
+// Otherwise they keep the cautious one.
+void keep_only_bounds(const Recurring& lost, const std::string& prefix, Metrics& metrics);
 
 }  // namespace nines::analysis

@@ -105,6 +105,8 @@ void put_quorum_loss(const Shown& shown, Board& board) {
   for (std::size_t r = 0; r < shown.size(); ++r) {
     Cell& cell = board.rows[r].cells.emplace_back();
     const Metric* lost = shown[r]->find(name);
+    if (lost != nullptr && is_bound(*lost) && !lost->high && lost->low > 0.0)
+      cell.text = "< " + interval_said(*lost->low);
     if (lost == nullptr || (!lost->value && !lost->high)) continue;
     const double per_year = lost->value.value_or(lost->high.value_or(0));
     constexpr double rarest = 1e-6;

@@ -19,8 +19,8 @@ namespace {
 using Mark = AnswerLine::Mark;
 constexpr double without_end = std::numeric_limits<double>::infinity();
 
-// A figure with a lower limit alone stands for all data, and a latency without any figure for an overload.
-bool is_unbounded(const Metric& metric) { return !metric.value && !metric.high && metric.unit == "s"; }
+// A loss with a lower limit alone stands for all data, and a latency without any figure for an overload.
+bool is_unbounded(const Metric& metric) { return !metric.value && !metric.high && metric.unit == "s" && !metric.name.ends_with(".seconds"); }
 
 std::string in_cluster(std::string_view cluster, const std::string& name) { return cluster.empty() ? name : std::string(cluster) + '.' + name; }
 
@@ -31,7 +31,7 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
   const std::string_view cluster = MetricName(time).cluster();
   const Metric *share = find(metrics, in_cluster(cluster, loss.share)), *data = find(metrics, in_cluster(cluster, loss.data));
   const Metric* often = find(metrics, in_cluster(cluster, loss.per_year));
-  if (!time.value || share == nullptr || data == nullptr) return std::nullopt;
+  if ((!time.value && !time.low) || share == nullptr || data == nullptr) return std::nullopt;
   const auto of_workers = [&](const char* figure) {
     const Metric* metric = find(metrics, in_cluster(cluster, loss_metric(loss.kind, figure)));
     return metric != nullptr ? metric->value.value_or(0) : 0;
@@ -40,7 +40,7 @@ std::optional<LossOutcome> outcome_in(const ScoreRow::Loss& loss, const Metric& 
   const auto is_least = [](const Metric* wait) { return wait != nullptr && wait->low == wait->value && wait->high > wait->value; };
   const bool is_of_dials = time.detail == cause_with_late_dials;
   const Metric* database = find(metrics, in_cluster(cluster, loss_metric(loss.kind, "database")));
-  return LossOutcome{.seconds = *time.value,
+  return LossOutcome{.seconds = time.value.value_or(time.low.value_or(0)),
                      .share = share->value.value_or(1),
                      .lost_s = data->value.value_or(without_end),
                      .per_year = often != nullptr ? often->value.value_or(0) : 0,
@@ -272,6 +272,7 @@ const Metric* worst_of(const Metrics& metrics, std::string_view name) {
     const auto badness = [&](const Metric& one) {
       if (is_withheld(one)) return without_end;
       if (!one.value && !one.low && one.high && sign < 0) return sign * *one.high;
+      if (is_bound(one) && one.low && !is_unbounded(one)) return sign * *one.low;
       return one.value ? sign * *one.value : is_unbounded(one) && (one.low || name.starts_with("latency.")) ? without_end : -without_end;
     };
     if (worst == nullptr || badness(metric) > badness(*worst)) worst = &metric;

@@ -23,10 +23,10 @@ struct Alarm {
     interrupted,       // The user stopped the run.
     broken,            // A replication broke an invariant of nines.
     unsolved,          // The method cannot answer this point of a sweep.
-    cannot_work,       // The design cannot work as described, and the figures leave that out.
+    cannot_work,       // The design cannot work as described. The figures include that, or are withheld.
     unpinned,          // Chance decides whether the cluster survives a zone, and pinning would make it certain.
     warning,           // A warning of the scenario at a point of a sweep.
-    self_defeating,    // A setting undoes what the replicas are for. The figures include that.
+    self_defeating,    // A setting undoes what the replicas are for. The same holds for its figures.
     conditional,       // It works only up to a limit that an assumed load, state or distance exceeds.
   };
   Kind kind = Kind::too_small;

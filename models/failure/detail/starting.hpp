@@ -26,12 +26,11 @@ inline bool waits_to_be_unsealed(const Mode& mode) { return traits(mode.effect).
 
 // The steps of a start for each element that holds brokers.
 struct StartTable {
-  static constexpr std::size_t scopes = static_cast<std::size_t>(Scope::backbone) + 1;
   struct Entry {
     StartSteps steps;
     std::vector<std::uint32_t> brokers{};
   };
-  using Entries = std::array<std::vector<Entry>, scopes>;  // By scope and index. Empty for scopes that are no places.
+  using Entries = std::array<std::vector<Entry>, scope_count>;  // By scope and index. Empty for scopes that are no places.
   // Only where processes start sealed: then a start depends on the kind of the stop and on the hour.
   struct Seals {
     Entries planned;          // People are there already.

@@ -47,6 +47,7 @@ bool is_inside(const failure::Site& site, const Server& server, Scope scope, std
     case Scope::node: return node == index;
     case Scope::rack: return site.node_rack[node] == index;
     case Scope::pool_in_zone: return site.node_pool_zone[node] == index;
+    case Scope::spot_in_region: return site.node_spot_region[node] == index;
     case Scope::zone:
     case Scope::zone_pair: return site.node_zone[node] == index;
     case Scope::region:

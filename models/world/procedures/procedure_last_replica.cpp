@@ -15,12 +15,13 @@
 namespace nines::world {
 namespace {
 
-// The voters that hold the data, if `emptied` lose their disks too.
+// The voters that hold the data, if `emptied` lose their disks too. Without any, the older data of a removed voter are better than none.
 MemberSet survivors_of(const Controls& world, const GroupPlan& group, const std::vector<std::uint32_t>& emptied) {
-  MemberSet survivors = world.state_of(group).voters_with_data();
+  MemberSet lost;
   for (raft::Member m = 0; m < group.members; ++m)
-    if (std::find(emptied.begin(), emptied.end(), group.brokers[m].value) != emptied.end()) survivors.erase(m);
-  return survivors;
+    if (std::find(emptied.begin(), emptied.end(), group.brokers[m].value) != emptied.end()) lost.insert(m);
+  const MemberSet voters = world.state_of(group).voters_with_data() - lost;
+  return voters != 0 ? voters : world.state_of(group).removed_with_data() - lost;
 }
 
 bool has_lost_majority(const Controls& world, const GroupPlan& group, MemberSet survivors) {

@@ -7,7 +7,10 @@ namespace nines::scenarios {
 Duration ClientLibrary::Option::in_effect(const ClientOptions& given) const {
   const auto found = given.find(name);
   const Duration value = found == given.end() ? usual : found->second;
-  return std::min(most, std::max(least, value == 0ns ? if_zero : value));
+  Duration used = std::min(most, std::max(least, value == 0ns ? if_zero : value));
+  // A gRPC client doubles its keep-alive time whenever the server rejects its pings (gRPC proposal A8, Client-side Keepalive).
+  while (used > 0ns && used < server_least) used *= 2;
+  return used;
 }
 
 const ClientLibrary::Option* ClientLibrary::option(std::string_view called) const {

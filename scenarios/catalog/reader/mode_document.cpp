@@ -431,6 +431,9 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
   }
   if (document.availability.given) promise(document, mode, context);
   if (document.duration_range.given) mode.duration_factor = *document.duration_range;
+  // A scenario that gives evictions another scope or effect describes a fault of its own.
+  const bool is_redefined = mode.scope != failure::Scope::pool_in_zone || !traits(mode.effect).crashes();
+  if (is_redefined && mode.escalation && mode.escalation->to == failure::Scope::spot_in_region) mode.escalation.reset();
   if (document.escalates) apply(*document.escalates, document.name.place, mode, context);
   // The catalogue's wait for people applies neither to an effect that nobody repairs, nor in addition to a promised availability.
   if (!failure::can_be_repaired(mode.effect) || document.availability.given) mode.repair.people = false;
@@ -489,7 +492,8 @@ bool apply(const ModeDocument& document, failure::Mode& mode, Context& context) 
     context.error(place, std::string("operators cannot repair the effect ") + Enum<failure::Effect>::word(mode.effect) + ". Write 'repair: itself'");
   if (is_cut && (mode.scope == cluster || (mode.escalation && mode.escalation->to == cluster)))
     context.error(place, "a cluster cannot be cut from itself");
-  if (is_cut && (mode.scope == pool_in_zone || (mode.escalation && mode.escalation->to == pool_in_zone)))
+  const auto is_of_pools = [](failure::Scope scope) { return scope == pool_in_zone || scope == spot_in_region; };
+  if (is_cut && (is_of_pools(mode.scope) || (mode.escalation && is_of_pools(mode.escalation->to))))
     context.error(place, "the nodes of a pool cannot be cut off, because they have no separate link to the rest of their zone");
   if (mode.effect == failure::Effect::lossy && mode.loss <= 0) context.error(place, "the effect lossy needs a loss such as '15%'");
   if (mode.effect == failure::Effect::lossy && mode.loss >= 1)

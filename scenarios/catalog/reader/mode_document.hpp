@@ -72,6 +72,7 @@ struct Words<failure::Scope> {
                                                                      {"region-pair", region_pair},
                                                                      {"cluster", cluster},
                                                                      {"pool-in-zone", pool_in_zone},
+                                                                     {"spot-in-region", spot_in_region},
                                                                      {"component", component},
                                                                      {"external", external},
                                                                      {"backbone", backbone}};

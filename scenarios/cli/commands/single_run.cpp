@@ -29,6 +29,7 @@ std::string first_words(const analysis::Report& report) {
 
 // Readers of a result take from its command whether it holds replications.
 Arguments with_chosen_method(Arguments arguments, const Evaluation& evaluation) {
+  if (!arguments.method && evaluation.method() == Request::Method::exact) arguments.method = Method::exact;
   if (arguments.method != Method::automatic) return arguments;
   arguments.method = evaluation.method() == Request::Method::exact ? Method::exact : Method::simulate;
   if (arguments.relative_error || !evaluation.has_stopped_early()) return arguments;
@@ -57,6 +58,7 @@ Request request_of_run(const Arguments& arguments) {
   const bool is_automatic = arguments.method == Method::automatic;
   Request request = request_of(arguments, is_automatic ? Request::Method::automatic : Request::Method::simulate);
   request.judges_all = true;
+  request.may_solve = !arguments.method && !arguments.only_replication && !arguments.relative_error && !arguments.limits_replications();
   if (arguments.only_replication) {
     request.first = *arguments.only_replication;
     request.replications = 1;

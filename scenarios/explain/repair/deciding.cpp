@@ -104,10 +104,8 @@ const KeysRow self_defeating_rows[] = {
     {"lifetime", {}, {of_pool("disk.lifetime")}},
     {"no_racks", {}, {of_cluster("placement"), {"zones"}}},
     {"readiness", {}, {of_cluster("start.readyWhen"), of_cluster("start.readyAfter")}},
-    {"timers",
-     {},
-     {of_cluster("inSync.lag"), of_cluster("inSync.session"), of_cluster("inSync.heartbeat"),
-      of_cluster("client.keepAlive")}},
+    {"request_timeout", {}, {of_cluster("client.keepAlive")}},
+    {"timers", {}, {of_cluster("inSync.session"), of_cluster("inSync.heartbeat")}},
     {"two_racks", {}, {{"zones"}, {"replicas"}, {"min.insync.replicas"}}}};
 
 // By the beginning of a requirement's metric. The first row that matches applies.

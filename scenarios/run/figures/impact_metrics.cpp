@@ -43,11 +43,11 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
     time.detail = analysis::cause_with_late_dials;
     time.method = "lower bound, without the clients that keep reconnecting to a lost server: " + of.method;
   }
-  if (worst.may_last_longer()) {
-    time.high.reset();
-    time.exact = false;
+  if (worst.may_last_longer()) time.method = fmt::format("lower bound, without the wait for {}: {}", worst.omitted_wait, of.method);
+  if (worst.omits_dials || worst.may_last_longer()) {
+    time.low = time.value;
+    keep_limit(&analysis::Metric::low, time);
     time.origin = analysis::Origin::approximated;
-    time.method = fmt::format("lower bound, without the wait for {}: {}", worst.omitted_wait, of.method);
   }
   analysis::Metric& share = out.emplace_back(calculated_figure(family + "share", worst.share, "1", of.method));
   if (worst.time.value > 0 && worst.time.value < of.fault_s) share.detail = analysis::ends_before_the_fault;

@@ -229,6 +229,14 @@ std::optional<Metric> demand_met_surely(const std::string& at, const Metric* up,
   return metric;
 }
 
+Metric unknown_demand_met(const std::string& at) {
+  const std::string why =
+      "not known, because it depends on the leaders, which are followed for at most " + std::to_string(most_integrated) + " partitions";
+  Metric metric = analysis::without_figure(at + named::demand_met, "1", why);
+  metric.detail = why;
+  return metric;
+}
+
 // The demand is missed while the cluster is down, and while it is up but too slow. Both shares are subtracted. Subtracting their limits too gives a
 // cautious interval.
 Metric demand_met(const std::string& at, const Metric& up, const analysis::Estimate& short_of, double demand) {
@@ -332,7 +340,10 @@ void LoadAnswer::read(ByteReader& in) {
 }
 
 void LoadAnswer::put_slow_requests(Metrics& metrics) const {
-  for (const Cluster& cluster : clusters_) add_slow_requests(cluster.prefix, cluster.slow_failed, cluster.slow_delayed, metrics);
+  for (const Cluster& cluster : clusters_) {
+    add_slow_requests(cluster.prefix, cluster.slow_failed, cluster.slow_delayed, metrics);
+    cluster.slow->bound_requests(cluster.prefix, metrics);
+  }
 }
 
 void LoadAnswer::put_into(Metrics& metrics) const {
@@ -348,7 +359,10 @@ void LoadAnswer::put_into(Metrics& metrics) const {
         mine.push_back(demand_met(cluster.prefix, *up, cluster.long_run.shortfall(longest_s_, longest_words_), cluster.demand_per_s));
     } else if (cluster.demand_per_s > 0) {
       const double per_s = cluster.carried == workload::Carried::never ? cluster.solved.front().value.value_or(0) : cluster.worst_per_s;
-      if (auto met = demand_met_surely(cluster.prefix, up, cluster.carried, cluster.demand_per_s, per_s)) mine.push_back(std::move(*met));
+      if (auto met = demand_met_surely(cluster.prefix, up, cluster.carried, cluster.demand_per_s, per_s))
+        mine.push_back(std::move(*met));
+      else if (up != nullptr && !cluster.integrates)
+        mine.push_back(unknown_demand_met(cluster.prefix));
     }
     for (Metric& metric : mine)
       if (metric.name == cluster.prefix + named::demand_met) subtract_throttling(cluster.throttled_share, metric);

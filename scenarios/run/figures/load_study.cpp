@@ -5,12 +5,14 @@
 #include <set>
 
 #include "models/workload/losses.hpp"
+#include "models/workload/slow_fsync.hpp"
 #include "models/workload/storage.hpp"
 #include "models/world/recovery_times.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/disks.hpp"
 #include "scenarios/run/translate/storage_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "scenarios/schema/product_rules.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -33,11 +35,31 @@ workload::State without_place(const Deployment& deployment, const std::vector<st
   return workload::without(deployment, workload::brokers_at(place_of, place));
 }
 
+// Adds the wait of members with slow disks for the commit of their state. As in the simulation of commands, it is uniform: up to
+// one commit for the clients of the leader, and one to two commits for those of a follower.
+analysis::Latency with_state_commits(analysis::Latency latency, int fsyncs, const Deployment& deployment) {
+  std::vector<double> commit_s;
+  commit_s.reserve(deployment.brokers());
+  for (const std::uint16_t machine : deployment.machine_of)
+    commit_s.push_back(fsyncs * seconds(workload::awaited_fsync(from_seconds(deployment.machines[machine].flush.sample_mean_s()))));
+  std::ranges::sort(commit_s);
+  const auto members = static_cast<double>(commit_s.size());
+  const auto wait_s = [&](double share) {
+    const double commits = share * members < 1 ? share * members : 1 + (share * members - 1) / (members - 1);
+    return commits * commit_s[static_cast<std::size_t>(share * members)];
+  };
+  latency.p50_s += wait_s(0.5);
+  latency.p90_s += wait_s(0.9);
+  latency.p99_s += wait_s(0.99);
+  return latency;
+}
+
 }  // namespace
 
 ClientLatency client_latency(const Cluster& cluster, const Deployment& deployment, const workload::State& state, double per_s) {
   const workload::Routing routing = cluster.load.kind == Load::Kind::process_instances ? workload::Routing::free : workload::Routing::even;
-  const analysis::Latency open = analysis::latency_at(deployment, state, per_s, routing);
+  analysis::Latency open = analysis::latency_at(deployment, state, per_s, routing);
+  if (const std::optional<int> fsyncs = product_of(cluster).state_fsyncs) open = with_state_commits(open, *fsyncs, deployment);
   // The AIMD request limit keeps the mean time of one round at its target: it rejects commands while the mean is higher. For a load just
   // below the capacity, the simulation of single commands then shows these percentiles, as multiples of the target of all rounds.
   constexpr double p50_at_limit = 0.85, p99_at_limit = 1.15;

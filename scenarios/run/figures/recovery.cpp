@@ -158,8 +158,7 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
   add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "the loss happens just before a backup is complete");
   if (destroyer == nullptr) return;
   analysis::Metric& most = out.back();
-  most.exact = false;
-  most.high.reset();
+  keep_limit(&analysis::Metric::low, most);
   most.method = "lower bound: the oldest backup that is restored; " + most.detail;
 }
 
@@ -366,6 +365,24 @@ void put_usual_recoveries(const world::Options& world, analysis::Metrics& simula
   }
   for (analysis::Metric& metric : simulated)
     if (const analysis::Metric* calculated = analysis::find(usual, metric.name)) metric = *calculated;
+}
+
+void add_database_failovers(const world::Options& world, analysis::Metrics& simulated) {
+  const auto raise = [&](const std::string& name, std::optional<services::WriterLoss> loss) {
+    const auto seen = std::ranges::find(simulated, name, &analysis::Metric::name);
+    if (!loss || seen == simulated.end() || seen->value.value_or(infinity) >= seconds(loss->time)) return;
+    for (std::optional<double>* part : {&seen->value, &seen->low, &seen->high})
+      if (*part) **part = std::max(**part, seconds(loss->time));
+    seen->origin = analysis::Origin::combined;
+    seen->method += "; the external database needs longer, which is calculated";
+  };
+  for (const world::RegionFailover& failover : world.failovers) {
+    const std::string rto = metric_prefix(world, failover.cluster) + "rto.";
+    for (const char* suffix : {"", ".p95"}) {
+      for (const failure::Mode& mode : world.modes) raise(rto + mode.name + suffix, writer_loss_by(world, failover.cluster, mode));
+      for (const failure::ScriptedFault& fault : world.script) raise(rto + fault.mode + suffix, writer_loss_by(world, failover.cluster, fault));
+    }
+  }
 }
 
 void add_standby_losses(const world::Options& world, analysis::Metrics& simulated) {

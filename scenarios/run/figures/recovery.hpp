@@ -34,6 +34,8 @@ analysis::Metric all_data_lost(const std::string& name);  // Such an rpo.
 // A fault that costs a region only if it grows or meets another one is measured only in those cases, which say nothing about the usual recovery.
 // Replaces these simulated figures by the calculated ones, so that each name has one meaning.
 void put_usual_recoveries(const world::Options& world, analysis::Metrics& simulated);
+// The simulation measures when the brokers accept writes again. This raises those recovery times to that of the external database.
+void add_database_failovers(const world::Options& world, analysis::Metrics& simulated);
 // A move to a hot standby loses the writes that it lacks. The simulation sees only a shorter outage, so this adds those losses to its count.
 void add_standby_losses(const world::Options& world, analysis::Metrics& simulated);
 

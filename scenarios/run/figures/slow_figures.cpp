@@ -34,10 +34,26 @@ void shift(Metric& metric, double share) {
   metric.method += "; slow brokers approximated";
 }
 
+// The calculated percentiles can be off by a factor of two, so the share of requests that time out is not known. It is only bounded.
+void put_usual_failures(const ClientLatency& usual, Duration timeout, SlowStudy& study) {
+  constexpr double off = 2;
+  const double timeout_s = seconds(timeout), surely_late_s = off * timeout_s;
+  if (!std::isfinite(usual.p99_s)) return;  // The cluster is too small, which has an alarm.
+  if (off * usual.p99_s > timeout_s) {
+    study.most_answered = usual.p50_s > surely_late_s ? 0.5 : usual.p90_s > surely_late_s ? 0.9 : usual.p99_s > surely_late_s ? 0.99 : 1;
+    study.why = "the clients' timeout is too short for the usual latency";
+  } else if (usual.is_limited) {
+    study.most_answered = 1;
+    study.why = "back pressure rejects some requests even without a fault";
+  }
+}
+
 }  // namespace
 
 bool slows_brokers(const world::Options& world) {
-  return std::ranges::any_of(world.modes, [](const failure::Mode& mode) { return traits(mode.effect).slows_brokers(); });
+  const auto is_slow = [&](const failure::ScriptedFault& fault) { return traits(effect_of(fault, world.modes)).slows_brokers(); };
+  return std::ranges::any_of(world.modes, [](const failure::Mode& mode) { return traits(mode.effect).slows_brokers(); }) ||
+         std::ranges::any_of(world.script, is_slow);
 }
 
 double SlowFigures::sum(double SlowBrokers::*share) const {
@@ -55,7 +71,7 @@ void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& me
     metric.value = std::max(*metric.value, analysis::quantile_with(usual, modes, is_median ? 0.5 : 0.99));
     metric.method = "analytical approximation, with the " + analysis::significant(100 * slowed, 2) + " % of the commands that pass a slow broker";
   }
-  const double worst_s = std::ranges::max(modes, {}, &SlowBrokers::p99_s).p99_s;
+  const double worst_s = std::max(usual.p99_s, std::ranges::max(modes, {}, &SlowBrokers::p99_s).p99_s);
   const bool is_finite = std::isfinite(worst_s);
   metrics.push_back({.name = prefix + named::latency_p99_slow,
                      .value = is_finite ? std::optional(worst_s) : std::nullopt,
@@ -72,19 +88,33 @@ void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& me
 SlowStudy slow_study(const Scenario& scenario, const world::Options& world, std::size_t cluster, const workload::Deployment& deployment) {
   const Cluster& own = scenario.clusters[cluster];
   const double demand = demand_of(own);
-  if (demand <= 0 || !slows_brokers(world)) return {};
+  if (demand <= 0) return {};
   const ClientLatency usual = client_latency(own, deployment, workload::healthy(deployment), demand);
   const workload::Load clients = default_load(own);
+  const Duration timeout = std::max(clients.timeout, clients.retries.deadline);
   // Each request of a process instance has its own timeout, and needs two rounds.
   const int requests = (deployment.service.rounds + 1) / 2;
   const analysis::SlowLoad load{.first_broker = first_broker(scenario, cluster),
                                 .per_s = demand,
                                 .routing = clients.routing,
-                                .timeout = std::max(clients.timeout, clients.retries.deadline) * requests,
+                                .timeout = timeout * requests,
                                 .usual = {demand, usual.p50_s, usual.p50_s, usual.p90_s, usual.p99_s},
                                 .state_fsyncs = clients.state_fsyncs,
                                 .free_share = client_rules_of(own).free_share};
-  return {load.usual, analysis::slow_faults(world, cluster, deployment, load)};
+  SlowStudy study{load.usual};
+  if (slows_brokers(world)) study.faults = analysis::slow_faults(world, cluster, deployment, load);
+  put_usual_failures(usual, timeout, study);
+  return study;
+}
+
+void SlowStudy::bound_requests(const std::string& prefix, analysis::Metrics& metrics) const {
+  const auto served = std::ranges::find(metrics, prefix + named::requests_succeeded, &Metric::name);
+  if (!most_answered || served == metrics.end()) return;
+  served->high = std::min(served->high.value_or(1), *most_answered);
+  keep_limit(&Metric::high, *served);
+  served->origin = analysis::Origin::approximated;
+  served->detail = why;
+  served->method = std::string("upper bound, because ") + why;
 }
 
 void add_slow_requests(const std::string& prefix, double failed, double delayed, analysis::Metrics& metrics) {

@@ -1,7 +1,8 @@
-// What slow disks and CPUs of brokers add to the figures of requests and latency.
+// What slow disks and CPUs of brokers add to the figures of requests and latency, and what the usual latency does to requests.
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,7 +12,7 @@
 
 namespace nines::scenarios {
 
-bool slows_brokers(const world::Options& world);  // Whether any failure mode does.
+bool slows_brokers(const world::Options& world);  // Whether any failure mode or scripted fault does.
 
 struct SlowFigures {
   analysis::Latency usual{};
@@ -27,7 +28,11 @@ struct SlowFigures {
 struct SlowStudy {
   analysis::Latency usual{};
   std::vector<analysis::SlowFaults> faults{};
+  // Present if requests may fail even while nothing is slow. It is the largest share of them that can succeed.
+  std::optional<double> most_answered{};
+  const char* why = "";
 
+  void bound_requests(const std::string& prefix, analysis::Metrics& metrics) const;
   SlowFigures figures(const world::Options& world) const { return {usual, analysis::over_the_years(faults, world.modes)}; }
 };
 

@@ -12,6 +12,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/workload/carried.hpp"
 #include "scenarios/run/figures/expect.hpp"
+#include "scenarios/run/figures/kafka/self_defeating.hpp"
 #include "scenarios/run/figures/machine_notes.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/translate/cannot_work.hpp"
@@ -58,6 +59,7 @@ bool affects(Harm harm, const Metric& metric) {
     case Harm::features: return is_of_features(name, *known);
     case Harm::outages: return is_of_outages(name, *known);
     case Harm::outages_and_data: return is_of_outages(name, *known) || known->name.find("data_loss.") != std::string_view::npos;
+    case Harm::writes:
     case Harm::service: return is_of_outages(name, *known) || is_of_recovery(name, *known);
   }
   return false;
@@ -88,6 +90,12 @@ void withhold(Harm harm, const std::string& cluster, const std::string& reason, 
   withhold_if(std::bind_front(affects, harm), cluster, reason, metrics);
 }
 
+void withhold_for_timers(const Alarm& alarm, analysis::Metrics& metrics) {
+  if (std::ranges::count(alarm.subjects, short_session_subject) > 0) withhold(Harm::outages, alarm.cluster, "healthy brokers are fenced", metrics);
+  if (std::ranges::count(alarm.subjects, short_requests_subject) > 0)
+    withhold(Harm::overload, alarm.cluster, "producers give up on healthy brokers", metrics);
+}
+
 // No more requests succeed than the cluster sustains. Far fewer may, because requests that time out have used up capacity.
 void bound_requests(const std::string& prefix, double demand_per_s, analysis::Metrics& metrics) {
   const Metric* sustained = analysis::find(metrics, prefix + named::throughput_healthy);
@@ -109,12 +117,14 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, std::
       return std::ranges::any_of(alarms, [&](const Alarm& alarm) { return alarm.kind == kind && alarm.cluster == cluster; });
     };
     for (const Alarm& alarm : alarms) {
-      if (alarm.kind != Alarm::Kind::cannot_work || alarm.cluster != cluster) continue;
+      if (alarm.cluster != cluster) continue;
+      if (alarm.kind == Alarm::Kind::self_defeating) withhold_for_timers(alarm, metrics);
+      if (alarm.kind != Alarm::Kind::cannot_work) continue;
       for (const std::string& subject : alarm.subjects) {
         const Harm harm = harm_of(subject, scenario, world, c);
         const char* reason = analysis::name_of_subject(alarm.kind, subject);
         withhold(harm, cluster, reason != nullptr ? reason : "the design cannot work", metrics);
-        rejects_otherwise = rejects_otherwise || harm == Harm::service;
+        rejects_otherwise = rejects_otherwise || harm >= Harm::service;
       }
     }
     const double demand_per_s = demand_of(scenario.clusters[c]);

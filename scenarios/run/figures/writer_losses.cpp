@@ -17,4 +17,10 @@ std::optional<services::WriterLoss> writer_loss_by(const world::Options& world, 
   return services::writer_loss(world.services, cluster, places, mode.effect, from_seconds(world::mean_repair_s(mode)));
 }
 
+std::optional<services::WriterLoss> writer_loss_by(const world::Options& world, std::size_t cluster, const failure::ScriptedFault& fault) {
+  if (!services::has_writers(world.services)) return std::nullopt;
+  const failure::Element place = failure::find_element(world::site_of(world), fault.on).element;
+  return services::writer_loss(world.services, cluster, {&place, 1}, effect_of(fault, world.modes), fault.duration);
+}
+
 }  // namespace nines::scenarios

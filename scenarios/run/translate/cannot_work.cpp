@@ -217,8 +217,8 @@ struct ObstacleRule {
 // All rules, each with its source. guide/how/resources.md lists them for users.
 constexpr ObstacleRule obstacle_rules[] = {
     // Kubernetes, ValidateResourceRequirements in pkg/apis/core/validation: a request must not exceed its limit.
-    {"cpu_request", Harm::service, cpu_above_limit},
-    {"memory_request", Harm::service, memory_above_limit},
+    {"cpu_request", Harm::writes, cpu_above_limit},
+    {"memory_request", Harm::writes, memory_above_limit},
     // Kubernetes, "Resource Management for Pods and Containers": the kernel kills a container at its memory limit.
     {"heap", Harm::outages, heap_above_limit},
     // Kubernetes, "Specifying a Disruption Budget for your Application": do not reduce the instances below the quorum.
@@ -240,8 +240,8 @@ constexpr ObstacleRule obstacle_rules[] = {
     {"recovery_region", Harm::computed, nullptr, recovery_in_place},
     {"disks_in_memory", Harm::outages_and_data, nullptr, disks_in_memory},
     // The profile's `footprint`.
-    {"quota", Harm::service, nullptr, exceeded_quota},
-    {"write_size", Harm::service, nullptr, too_large_write, "The product accepts writes"},
+    {"quota", Harm::writes, nullptr, exceeded_quota},
+    {"write_size", Harm::writes, nullptr, too_large_write, "The product accepts writes"},
     {"memory", Harm::outages, nullptr, too_little_memory},
     // The sources in pods.cpp.
     {"pods", Harm::service, nullptr, unplaced_pod},
@@ -347,6 +347,12 @@ Harm harm_of(std::string_view subject, const Scenario& scenario, const world::Op
                                                                 : std::string(subject.substr(end + of.size()));
   // Requests pass the gateways, and the brokers' disks fill up without the secondary storage.
   return component.empty() || component == gateway_name || component == "secondaryStorage" ? rule->harm : Harm::features;
+}
+
+bool accepts_no_writes(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+  return std::ranges::any_of(obstacles_of(scenario, world, cluster), [&](const analysis::Alarm& alarm) {
+    return alarm.kind == analysis::Alarm::Kind::cannot_work && harm_of(alarm.subjects.front(), scenario, world, cluster) == Harm::writes;
+  });
 }
 
 }  // namespace nines::scenarios

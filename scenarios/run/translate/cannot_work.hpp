@@ -33,8 +33,10 @@ enum class Harm : std::uint8_t {
   outages,           // Every figure on how often or how long the cluster is down in a year.
   outages_and_data,  // Those, and how often data is lost.
   service,           // The yearly outages, and the recovery from each single fault.
+  writes,            // The same figures. No write succeeds at all, so an incident rejects every command.
 };
 // For a subject of an alarm of the kind `cannot_work`.
 Harm harm_of(std::string_view subject, const Scenario& scenario, const world::Options& world, std::size_t cluster);
+bool accepts_no_writes(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

@@ -21,6 +21,7 @@
 #include "scenarios/schema/hours.hpp"
 #include "scenarios/schema/layout.hpp"
 #include "scenarios/schema/product_rules.hpp"
+#include "scenarios/schema/resolve/evictions.hpp"
 #include "sim/base/check.hpp"
 
 namespace nines::scenarios {
@@ -172,6 +173,8 @@ std::optional<world::BackupRestore> restore_of(const Scenario& scenario, const w
 world::Options clusters_in_place(const Scenario& scenario) {
   world::Options world;
   world.topology = places_of(scenario.topology);
+  const std::vector<std::string> spot = spot_pools(scenario);
+  for (topology::Node& node : world.topology.nodes) node.is_spot = std::ranges::count(spot, node.pool) > 0;
   world.topology.has_own_sites = has_own_sites(scenario);
   std::map<std::string, const NodePool*> pools;
   for (const NodePool& pool : scenario.topology.pools) pools[pool.name] = &pool;

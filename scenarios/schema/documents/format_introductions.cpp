@@ -358,6 +358,7 @@ Most scopes are self-explanatory. The others have these meanings:
 * `backbone` affects all links between regions at once. With the effect `cut-clients`, it blocks the clients' access to
   all regions instead.
 * `pool-in-zone` affects all nodes of one node pool in one zone.
+* `spot-in-region` affects all spot machines of one region. Scripts call them `spot/REGION`.
 * `component` affects a supporting service that you run, such as a gateway.
 * `external` affects a service that somebody else runs, such as a managed database.
 )"},

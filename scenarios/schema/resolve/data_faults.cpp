@@ -104,6 +104,16 @@ void keep_network_volumes(const Document& document, Scenario& scenario) {
   scenario.faults.insert(scenario.faults.end(), of_pools.begin(), of_pools.end());
 }
 
+void keep_data_on_ecs_hosts(const Document& document, Scenario& scenario, Context& context) {
+  if (!document.operations || *document.operations->platform != "ecs") return;
+  for (NodePool& pool : scenario.topology.pools) {
+    if (pool.disk.lifetime || pool.disk.type == "nfs" || pool.disk.type == "memory") continue;
+    pool.disk.lifetime = failure::Holder::node;
+    context.explain_default("topology.nodePools." + pool.name + ".disk.lifetime", "node",
+                            "Amazon ECS Developer Guide, Use Amazon EBS volumes with Amazon ECS: a task cannot attach an existing volume");
+  }
+}
+
 void lose_disks_with_nodes(Scenario& scenario) {
   const std::vector<const NodePool*> with_brokers = pools_with_brokers(scenario);
   const auto loses_disks = [](const NodePool* pool) { return pool->disk.lifetime.value_or(failure::Holder::volume) <= failure::Holder::node; };

@@ -12,6 +12,9 @@ void follow_larger_modes(const Document& document, const FaultCatalog* catalog, 
 // A network volume survives its machine: where a pool names one, the catalogue's replacement of a node only stops the brokers.
 void keep_network_volumes(const Document& document, Scenario& scenario);
 
+// ECS cannot move a block volume to a new task, so there the data live no longer than their node by default.
+void keep_data_on_ecs_hosts(const Document& document, Scenario& scenario, Context& context);
+
 // The replacement of a node loses the disks of the pools whose data live no longer than their nodes.
 void lose_disks_with_nodes(Scenario& scenario);
 

@@ -15,10 +15,12 @@ failure::Mode default_evictions() {
   mode.rate_per_year = {0.3, 12};
   mode.duration = Law::lognormal(10min, 1.2);
   mode.duration_factor = {0.3, 6};
+  mode.escalation = failure::Escalation{.to = failure::Scope::spot_in_region, .probability = 0.1, .range = {0.02, 0.3}};
   mode.source =
       "assumption: 10 % of spot machines a month, all of a pool in one zone together; the classes of AWS's Spot Instance Advisor range from below 5 "
       "% "
-      "to above 20 % (sparecores.com, 2024-04-16); duration range (assumption): from a new machine at once to hours without spare capacity";
+      "to above 20 % (sparecores.com, 2024-04-16); duration range (assumption): from a new machine at once to hours without spare capacity; "
+      "escalation (assumption): one eviction in ten takes the spot machines of all zones";
   return mode;
 }
 
@@ -36,19 +38,6 @@ Place place_of_purchase(const CostsDocument& costs, const std::string& pool) {
   for (const PoolCostsDocument& one : costs.pools)
     if (*one.name == pool) return one.purchase.place;
   return costs.purchase.place;
-}
-
-// The default leaves out the largest risk of a cluster that has no other machines.
-void warn_of_shortages(const Document& document, const Scenario& scenario, const std::vector<std::string>& evicted, Context& context) {
-  const auto is_evicted = [&](const std::string& pool) { return std::find(evicted.begin(), evicted.end(), pool) != evicted.end(); };
-  for (const Cluster& cluster : scenario.clusters) {
-    if (cluster.pools.empty() || !std::all_of(cluster.pools.begin(), cluster.pools.end(), is_evicted)) continue;
-    context.warning(place_of_purchase(document.costs, cluster.pools.front()),
-                    fmt::format("all brokers of '{}' run on spot machines. Evictions are assumed to hit each zone independently, so a shortage in "
-                                "several zones at once is not counted",
-                                cluster.name) +
-                        as_hint("; give your own figures under 'faults.eviction'"));
-  }
 }
 
 }  // namespace
@@ -88,7 +77,6 @@ void confine_evictions(const Document& document, Scenario& scenario, Context& co
     context.warning(written->name.place, "'faults.eviction' has no effect: no node pool has 'purchase: spot' under costs");
   for (const PoolDocument& pool : *document.topology.pools)
     if (written_evictions(pool.faults) != nullptr) std::erase(pools, *pool.name);
-  if (written == nullptr) warn_of_shortages(document, scenario, pools, context);
   if (pools.empty())
     scenario.faults.erase(mode);
   else if (failure::has_pool(mode->scope))

@@ -147,12 +147,12 @@ class ClientResolver {
     const bool is_deadline = library.timeout && library.timeout->factors.contains(option->name);
     if (is_deadline ? written_.timeout.ok : !uses_library())
       return ignore(written.value, "options." + option->name, is_deadline ? "because client.timeout overrides it" : "because client.keepAlive overrides it");
-    if (used != *written.value && used < clients::forever)
-      context_.warning(written.value.place, fmt::format("{} uses {} in place of this {}", library.title, seconds_value(used), option->name));
-    if (used < option->server_least)
-      context_.warning(written.value.place,
-                       fmt::format("with its defaults, the server closes the connections of clients whose {} is below {}. The figures leave that out",
-                                   option->name, seconds_value(option->server_least)));
+    if (used == *written.value || used >= clients::forever) return;
+    Wording words = fmt::format("{} uses {} in place of this {}", library.title, seconds_value(used), option->name);
+    if (std::max(*written.value, option->least) < option->server_least)
+      words = words + fmt::format(", because by default the server rejects less than {}", seconds_value(option->server_least)) +
+              as_hint(". If yours accepts it, set client.keepAlive");
+    context_.warning(written.value.place, words);
   }
 
   template <class Value>

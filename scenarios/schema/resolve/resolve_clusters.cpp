@@ -396,7 +396,7 @@ void warn_of_hard_disks(const ClusterDocument& written, const Cluster& cluster, 
     return pool.disk.type == "hdd" && !pool.disk.is_fsync_given && std::ranges::count(cluster.pools, pool.name) > 0;
   };
   if (product_of(cluster).allows_hard_disks && std::ranges::any_of(scenario.topology.pools, has_them))
-    context.warning(written.profile.place, "hard disks suit only a light load. Slow writes can cause elections, which the figures leave out");
+    context.warning(written.profile.place, "hard disks suit only a light load, and their latency is assumed. Measure it, and set it as disk.fsync");
 }
 
 void resolve_cluster(const ClusterDocument& written, const std::string& name, const std::string& path, const Catalogs& catalogs, Scenario& scenario,

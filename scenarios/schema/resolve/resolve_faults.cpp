@@ -62,6 +62,8 @@ Element find_element(std::string_view name, const Scenario& scenario) {
     for (const auto& zone : pool.occupied)
       if (name.size() == pool.name.size() + 1 + zone.size() && name.starts_with(pool.name + '/') && name.ends_with(zone))
         return {std::string(name), pool_in_zone};
+  for (const auto& area : scenario.topology.regions)
+    if (name == "spot/" + area.name) return {std::string(name), spot_in_region};
   if (name == "backbone") return {std::string(name), backbone};
   return {};
 }

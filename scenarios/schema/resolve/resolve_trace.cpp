@@ -43,6 +43,7 @@ std::vector<std::string> names_of(const Scenario& scenario, failure::Scope scope
   if (scope == pool_in_zone) names = pool_zones_of(scenario);
   for (const auto& region_of : scenario.topology.regions) {
     if (scope == region) names.push_back(region_of.name);
+    if (scope == spot_in_region) names.push_back("spot/" + region_of.name);
     for (const auto& zone_of : region_of.zones) {
       if (scope == zone) names.push_back(zone_of.name);
       if (scope == rack) names.insert(names.end(), zone_of.racks.begin(), zone_of.racks.end());
@@ -224,7 +225,7 @@ void resolve_trace(const Written<TraceDocument>& document, Scenario& scenario, C
   if (const char* why = misplaced(trace.effect, trace.scope)) context.error(written.effect.place, why);
   if (failure::is_cut(trace.effect) && trace.scope == failure::Scope::cluster)
     context.error(written.effect.place, "a link failure cannot hit a whole cluster, because it would separate the cluster from itself");
-  if (failure::is_cut(trace.effect) && trace.scope == failure::Scope::pool_in_zone)
+  if (failure::is_cut(trace.effect) && (trace.scope == failure::Scope::pool_in_zone || trace.scope == failure::Scope::spot_in_region))
     context.error(written.effect.place, "a link failure cannot hit a pool, because its nodes have no separate link to the rest of their zone");
   if (!trace.columns.time_format.empty() && !is_time_format(trace.columns.time_format))
     context.error(written.columns.place,

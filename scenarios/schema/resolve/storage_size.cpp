@@ -187,6 +187,10 @@ void resolve_storage(const Document& document, const Catalogs& catalogs, Scenari
     sizer.warn_of_small_halves(cluster, said != nullptr && said->replicas.ok ? said->replicas.place : written.components.place);
     if (!cluster.exports() || (said == nullptr && cluster.costs.storage_s <= 0)) return;
     cluster.storage = sizer.size_of(cluster, said != nullptr ? *said : ComponentDocument{});
+    // Without a replica, each node holds the only copy of some shards, and exports to their indices fail.
+    const bool lacks_replicas = !cluster.storage.is_relational && scenario.costs.secondary_storage && scenario.costs.secondary_storage->replicas == 0;
+    for (Component& component : cluster.components)
+      if (lacks_replicas && component.spec.name == storage_name) component.spec.needed = Enough::all;
   };
   if (document.cluster && !scenario.clusters.empty()) resolve_one(*document.cluster, scenario.clusters.front());
   for (const ClusterDocument& written : *document.clusters)

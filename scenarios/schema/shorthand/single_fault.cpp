@@ -35,6 +35,7 @@ std::vector<std::string> places_with_nodes(failure::Scope scope, const Scenario&
         if (scope == failure::Scope::region_pair) add(region.name);
         if (scope == failure::Scope::zone_pair) add(zone.name);
         if (scope == failure::Scope::pool_in_zone) add(pool.name + '/' + zone.name);
+        if (scope == failure::Scope::spot_in_region) add("spot/" + region.name);
         if (scope == failure::Scope::rack && !zone.racks.empty()) add(zone.racks.front());
       }
   return names;
@@ -50,7 +51,7 @@ Result<std::vector<std::string>> usual_place(const std::string& name, const Scen
   if (scope == cluster) names = {scenario.clusters.front().name};
   if (scope == backbone) names = {"backbone"};
   if (scope == component || scope == external) names = {"secondaryStorage"};
-  if (needed == 2 || scope == rack || scope == pool_in_zone) names = places_with_nodes(scope, scenario);
+  if (needed == 2 || scope == rack || scope == pool_in_zone || scope == spot_in_region) names = places_with_nodes(scope, scenario);
   if (names.size() < needed)
     return fail(place, scope == rack ? "this fault hits a rack, and the scenario lists none. Try a fault of a node"
                                      : fmt::format("this fault hits the link between two {}s, but the cluster runs in only one",

@@ -88,6 +88,17 @@ TEST(Capability, OfAProcessThatMovesAgreesWithItsSimulation) {
   EXPECT_NEAR(away / (160 * seconds(year)) / answer.without, 1, 0.04);
 }
 
+TEST(Capability, CountsElectionsAmongItsCauses) {
+  const world::Options options = three();
+  const Gap gap{0.1, 0.1, 0.1};
+  const std::vector<PartitionGaps> gaps{{.some = gap, .every = gap, .mean = gap, .by_mode = {1, 3}}};
+  const CapabilityAnswer writes = capabilities_of(model_of(options).value(), options, gaps).at(1).value();
+  ASSERT_EQ(writes.causes.size(), 2U);
+  EXPECT_EQ(writes.causes[0].mode, "zone-outage");
+  EXPECT_NEAR(writes.causes[0].share, 0.75, 0.01);
+  EXPECT_NEAR(writes.causes[1].share, 0.25, 0.01);
+}
+
 TEST(Capability, OthersDoWithoutItForAWhile) {
   world::Options options = three();
   options.services.capabilities[0].works = services::component(0, 30min);

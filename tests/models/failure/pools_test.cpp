@@ -59,6 +59,19 @@ TEST(Pools, ANodeLiesInItsPoolOfItsZoneAndThatInTheZone) {
   EXPECT_EQ(enclosing(site, spot_b, Scope::region), (Element{Scope::region, 0, 0}));
 }
 
+TEST(Pools, AShortageTakesOnlyTheSpotMachinesOfItsRegion) {
+  world::Options options = two_pools();
+  const Mode shortage = exponential_mode("shortage", Scope::spot_in_region, Effect::stop, 100h, 1h);
+  EXPECT_EQ(names_hit(world::site_of(options), shortage), Names{});
+  for (std::size_t n = 3; n < 9; ++n) options.topology.nodes[n].is_spot = true;
+  const Site site = world::site_of(options);
+  EXPECT_EQ(names_hit(site, shortage), Names{"spot/r"});
+  const Element all = find_element(site, {"spot/r"}).element, steady{Scope::node, 1, 0};
+  EXPECT_EQ(enclosing(site, find_element(site, {"spot/r/b"}).element, Scope::spot_in_region), all);
+  EXPECT_EQ(enclosing(site, {Scope::broker, 4, 0}, Scope::spot_in_region), all);
+  EXPECT_EQ(enclosing(site, steady, Scope::spot_in_region), steady);
+}
+
 // So that a pool with faults of its own is compared with itself, and its neighbours stand still.
 TEST(Pools, NodesDrawTheSameFromTheirPoolsModeAsFromEverybodys) {
   const Site site = world::site_of(two_pools());

@@ -28,11 +28,14 @@ operations: {backup: {every: 1h}}
 """
 POOL = "topology.nodePools.pool."
 PARTS = "cluster.components={secondaryStorage: {kind: elasticsearch, runs: process}, connectors: {replicas: 1}}"
+OWN_CONTROLLERS = ["topology.nodePools.own={zones: eu-west-1/*, nodes: 3}", "cluster.nodePool=pool", "cluster.controllers={count: 3, nodePool: own}"]
+TOPICS = "cluster.topics=[{name: orders, partitions: 2}, {name: __consumer_offsets, partitions: 1, replication: %d}]"
 REQUESTS = ["requests.succeeded"]
 OUTAGES = [*REQUESTS, "uptime.all", "downtime.minutes_per_year", "quorum_loss.per_year", "demand_met"]
 SERVICE = [*OUTAGES, "rto", "loss.zone.seconds"]
+UPTIME = ["uptime.all"]
 FEATURES = ["capability.*.uptime"]
-HIGHER_IS_BETTER = re.compile(r"uptime|requests.succeeded|demand_met")
+HIGHER_IS_BETTER = re.compile(r"uptime|requests.succeeded|demand_met|survives|throughput")
 
 # For each subject or kind of alarm: the product, the settings of the sound design, the problem, and the affected figures.
 PROBLEMS = {
@@ -68,6 +71,35 @@ PROBLEMS = {
     "machine_type": ("camunda", [], [POOL + "type=x9.huge"], [*REQUESTS, "demand_met", "throughput.*", "latency.*", "loss.zone.seconds"]),
     "too_small": ("camunda", [], ["cluster.load={processInstances: 2000/s}"], [*REQUESTS, "demand_met"]),
     "often_overloaded": ("camunda", [POOL + "type=m6i.large"], ["cluster.load={processInstances: 170/s}"], [*REQUESTS, "demand_met"]),
+    "unstable": ("etcd", ["cluster.load={appends: 1/s}"],
+                 [POOL + "disk.fsync={lognormal: {median: 300ms, sigma: 0.9}}", "simulation={years: 0.001, replications: 2}"], UPTIME),
+    "unpinned": ("camunda", ["cluster.brokers=6", "cluster.partitions=6"], ["cluster.spread=scheduler"], ["layout.survives_zone"]),
+    "lifetime": ("camunda", ["operations.platform=kubernetes"], [POOL + "disk.lifetime=pod"], ["data_loss.per_year"]),
+    "readiness": ("etcd", ["operations.upgrades={every: 7days}", "cluster.state=1GiB"], ["cluster.start={readyWhen: running}"], UPTIME),
+    "one_replica": ("kafka", [], ["cluster.replication=1"], [*UPTIME, "data_loss.per_year"]),
+    "minimum": ("kafka", [], ["cluster.inSync.minReplicas=3"], UPTIME),
+    "two_racks": ("kafka", ["cluster.brokers=6", "cluster.partitions=6"], [POOL + "zones=[eu-west-1/a, eu-west-1/b]"], ["layout.survives_zone", *UPTIME]),
+    "no_racks": ("kafka", ["cluster.brokers=6", "cluster.partitions=24"], [POOL + "zones=[eu-west-1/a, eu-west-1/b]", "cluster.placement=random"],
+                 ["layout.survives_zone"]),
+    "controllers": ("kafka", OWN_CONTROLLERS, ["topology.nodePools.own.zones=eu-west-1/a"], ["layout.survives_zone"]),
+    "short_session": ("kafka", [], ["cluster.inSync.session=3s"], OUTAGES),
+    "request_timeout": ("kafka", [], ["cluster.client.keepAlive=500ms"], REQUESTS),
+    "offsets": ("kafka", [TOPICS % 3], [TOPICS % 1], ["capability.consume.uptime"]),
+    "buffers": ("kafka", ["topology.distances=[{between: [eu-west-1/a, eu-west-1/b], rtt: 30ms}]", "cluster.load={throughput: 1MB/s}",
+                          "cluster.footprint.retention=1h", "cluster.inSync={receiveBuffer: 0, sendBuffer: 0}"],
+                ["cluster.inSync={receiveBuffer: 64KiB, sendBuffer: 100KiB}"], ["throughput.healthy"]),
+}
+# Two problems of Kafka's timers have the same subject.
+SUBJECTS = {"short_session": "timers"}
+# These kinds say nothing against the figures of the design as it is described.
+WITHOUT_EFFECT = {
+    "unsupported": "It states the vendor's policy.",
+    "conditional": "An assumed input decides whether there is a problem.",
+    "warning": "It repeats a warning about the scenario.",
+    "methods_disagree": "It is about the run, which then shows the simulated figures.",
+    "interrupted": "It is about the run, whose intervals are then wider.",
+    "broken": "It is about the run, which ends with an error.",
+    "unsolved": "It is about the run, which then has no figures or wide intervals.",
 }
 
 
@@ -96,6 +128,18 @@ class AlarmLaw(unittest.TestCase):
         self.assertIn(done.returncode, (0, 4), done.stderr)
         return json.loads(done.stdout)
 
+    def test_each_kind_of_alarm_has_a_case(self):
+        kinds = set(re.findall(r"^    (\w+), +//", (SOURCE / "analysis/stats/detail/alarm.hpp").read_text(), re.M))
+        self.assertGreater(len(kinds), 10)
+        self.assertEqual(kinds - set(PROBLEMS) - set(WITHOUT_EFFECT), {"cannot_work", "self_defeating"})  # These have a case for each subject.
+
+    def test_each_setting_that_defeats_replication_has_a_case(self):
+        files = ("kafka/self_defeating.cpp", "kafka/self_defeating.hpp", "pod_alarms.cpp")
+        text = "".join((SOURCE / "scenarios/run/figures" / name).read_text() for name in files)
+        subjects = set(re.findall(r'(?:SelfDefeat\{|add\(|_subject = )"(\w+)"', text))
+        self.assertGreater(len(subjects), 10)
+        self.assertEqual(subjects - set(PROBLEMS), set())
+
     def test_each_obstacle_has_a_case(self):
         table = (SOURCE / "scenarios/run/translate/cannot_work.cpp").read_text()
         rejections = (SOURCE / "scenarios/schema/product_rules.cpp").read_text()
@@ -111,7 +155,7 @@ class AlarmLaw(unittest.TestCase):
                 sound = sound_answers[key] = sound_answers.get(key) or self.answer(product, settings)
                 self.assertEqual(sound["design_verdict"]["kind"], "met", sound["alarms"])
                 broken = self.answer(product, settings + problem)
-                self.assertIn(subject, [word for alarm in broken["alarms"] for word in (alarm["kind"], *alarm.get("subjects", []))])
+                self.assertIn(SUBJECTS.get(subject, subject), [word for alarm in broken["alarms"] for word in (alarm["kind"], *alarm.get("subjects", []))])
                 for pattern in affected:
                     names = [name for name in sound["metrics"] if pathlib.PurePath(name).match(pattern)]
                     self.assertTrue(names, pattern)

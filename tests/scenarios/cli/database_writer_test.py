@@ -53,6 +53,16 @@ class DatabaseWriter(unittest.TestCase):
         metrics = self.call(words + " --jobs 1 --format json")["metrics"]
         return {name: metric["value"] for name, metric in metrics.items()}
 
+    def test_a_simulated_recovery_time_includes_the_database(self):
+        text = SCENARIO % (", writer: {zone: eu-central-1/a, regionFailover: by-hand, regionFailoverTakes: 20min}", "region")
+        text = text.replace(", eu-north-1/a], nodes: 3", "], nodes: 4").replace("brokers: 3", "brokers: 4").replace("replication: 3", "replication: 4")
+        text += "operations: {failover: {detection: 1min, decision: 1min, reroute: 1min, removal: 1min}}\n"
+        for script in ("", "script: [{at: 1day, fault: it, on: eu-central-1, for: 1h}]\n"):
+            (self.folder / "c.yaml").write_text(text + script)
+            answer = self.call("run c.yaml --format json --no-enforce --replications 3")
+            self.assertGreaterEqual(answer["metrics"]["rto.it"]["value"], 1200, script)
+            self.assertNotIn("methods_disagree", [alarm["kind"] for alarm in answer["alarms"]])
+
     def test_all_roads_find_the_same_time(self):
         for writer, scope, down_s in CASES:
             with self.subTest(writer=writer, scope=scope):

@@ -93,7 +93,7 @@ class Kafka(unittest.TestCase):
         self.assertEqual(subjects(answer("kafka-three-zones")), set())
         for settings, subject in [("min.insync.replicas=3", "minimum"), ("replicas=1", "one_replica"), ("zones=2", "two_racks"),
                                   ("brokers=6 broker.rack=none", "unpinned_replicas"), ("brokers=6 zones=2 broker.rack=none", "no_racks"),
-                                  ("request.timeout.ms=200000", "clients"), ("request.timeout.ms=1", "timers"),
+                                  ("request.timeout.ms=200000", "clients"), ("request.timeout.ms=1", "request_timeout"),
                                   ("replica.lag.time.max.ms=1", "timers"), ("broker.session.timeout.ms=2001", "timers")]:
             self.assertIn(subject, subjects(answer("kafka-three-zones", *settings.split())))
 

@@ -36,6 +36,8 @@ class Membership {
   // The configuration that counts: that of the newest leader, or a forced one.
   const quorum::Configuration& configuration() const { return configuration_; }
   MemberSet outside() const { return outside_; }
+  // The former voters that were removed, and still have the data with which they left.
+  MemberSet removed_with_data() const { return with_data_ & intended_.voters; }
   // The members whose brokers are up and not paused, whether they are outside or not.
   MemberSet ready() const { return ready_; }
   // What the leader works towards.

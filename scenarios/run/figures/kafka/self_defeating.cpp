@@ -141,20 +141,17 @@ std::optional<Wording> controllers_in_one_zone(const InSyncDesign& design) {
          as_detail(" Spread the controllers over three zones.");
 }
 
-// The simulation has no late heartbeat, fetch or answer, so it shows only what such timers gain.
-std::optional<Wording> short_timers(const InSyncDesign& design) {
-  constexpr Duration fetch_wait = 500ms;  // Kafka's ReplicationConfigs, replica.fetch.wait.max.ms.
-  constexpr Duration usual_pause = 1s;    // An assumption.
-  if (design.rules.lag < fetch_wait)
-    return "Kafka does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 "
-           "by default.";
-  if (design.rules.session < 2 * design.rules.heartbeat)
-    return "One lost heartbeat fences a healthy broker. The figures do not include this." +
-           as_detail(" Make broker.session.timeout.ms at least twice broker.heartbeat.interval.ms.");
-  if (client_rules_of(design.cluster).keep_alive.most < usual_pause)
-    return "With a request.timeout.ms below 1000, producers also give up on healthy brokers. The figures do "
-           "not include this.";
-  return std::nullopt;
+// The simulation has no late heartbeat or answer, so the figures that these two affect are withheld.
+std::optional<Wording> short_session(const InSyncDesign& design) {
+  if (design.rules.session >= 2 * design.rules.heartbeat) return std::nullopt;
+  return "One lost heartbeat fences a healthy broker." +
+         as_detail(" Make broker.session.timeout.ms at least twice broker.heartbeat.interval.ms.");
+}
+
+std::optional<Wording> short_requests(const InSyncDesign& design) {
+  constexpr Duration usual_pause = 1s;  // An assumption.
+  if (client_rules_of(design.cluster).keep_alive.most >= usual_pause) return std::nullopt;
+  return "With a request.timeout.ms below 1000, producers also give up on healthy brokers.";
 }
 
 struct SelfDefeat {
@@ -167,7 +164,8 @@ constexpr std::array self_defeats{SelfDefeat{"one_replica", one_replica},
                                   SelfDefeat{"two_racks", too_few_racks},
                                   SelfDefeat{"no_racks", no_racks},
                                   SelfDefeat{"controllers", controllers_in_one_zone},
-                                  SelfDefeat{"timers", short_timers},
+                                  SelfDefeat{short_session_subject, short_session},
+                                  SelfDefeat{short_requests_subject, short_requests},
                                   SelfDefeat{"offsets", fragile_offsets},
                                   SelfDefeat{"buffers", small_buffers}};
 

@@ -1,4 +1,4 @@
-// Alarms for settings of in-sync replicas that undo what the replicas are for. The cluster works, and its figures include the harm.
+// Alarms for settings of in-sync replicas that undo what the replicas are for. The cluster works, and its figures include the harm or are withheld.
 #pragma once
 
 #include <vector>
@@ -8,6 +8,9 @@
 #include "scenarios/schema/scenario.hpp"
 
 namespace nines::scenarios {
+
+inline constexpr const char* short_session_subject = "timers";
+inline constexpr const char* short_requests_subject = "request_timeout";
 
 // Of all clusters.
 std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, const world::Options& world);
