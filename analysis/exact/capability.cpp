@@ -488,7 +488,17 @@ class Builder {
   Structure lost(std::uint32_t cluster, std::uint32_t partition, Grace longer) {
     const std::vector<std::uint32_t>& voters = model_.clusters[cluster].partitions[partition];
     std::vector<Structure> down;
-    for (const std::uint32_t broker : voters) down.push_back(broker_down(broker, longer));
+    const auto keeps_quorum = [&](std::uint32_t element) {  // Inside a place that is cut off.
+      const Atom& atom = model_.atoms[element - first_atom];
+      const auto is_there = [&](std::uint32_t voter) { return is_inside(model_, voter, atom.element.scope, atom.element.a); };
+      return is_cut(atom.effect) && std::ranges::count_if(voters, is_there) >= model_.clusters[cluster].needed_of(partition);
+    };
+    for (const std::uint32_t broker : voters) {
+      std::vector<Structure> faults;
+      for (const std::uint32_t atom : at_broker_[broker])
+        if (!keeps_quorum(atom)) faults.push_back(fault(atom, longer));
+      down.push_back(any(std::move(faults)));
+    }
     std::vector<Structure> ways;
     ways.push_back(missing(static_cast<std::size_t>(model_.clusters[cluster].needed_of(partition)), std::move(down)));
     for (const std::uint32_t link : cut_links_[{cluster, partition}]) ways.push_back(fault(link, longer));

@@ -66,8 +66,9 @@ std::vector<Alarm> load_alarms(const Report& report) {
 
 std::optional<double> frequent_losses(const Subject::Cluster& cluster, const Metric* data_loss) {
   constexpr double least_per_year = 1e-4;
-  if (data_loss == nullptr || data_loss->value.value_or(0) < std::max(least_per_year, 2 * cluster.site_losses_per_year)) return std::nullopt;
-  return data_loss->value;
+  if (data_loss == nullptr) return std::nullopt;
+  const std::optional<double> per_year = data_loss->value ? data_loss->value : data_loss->low;
+  return per_year < std::max(least_per_year, 2 * cluster.site_losses_per_year) ? std::nullopt : per_year;
 }
 
 }  // namespace nines::analysis

@@ -358,6 +358,9 @@ AnswerLine data_loss_line(const ClusterFigures& figures) {
   const Metric* lost = figures.find(named::data_loss);
   if (lost == nullptr) {
     if (figures.cluster.brokers > 0) line.words = figures.cluster.may_lose_data ? "not known" : "none in the model: no failure empties a disk";
+  } else if (is_bound(*lost) && lost->high && lost->origin == Origin::approximated) {
+    line.words = "at most " + frequency_said(*lost->high) + (lost->detail.empty() ? "" : " (" + lost->detail + ')');
+    if (lost->low > 0.0) line.words = "at least " + frequency_said(*lost->low) + ", and " + line.words;
   } else if (!lost->value) {
     if (lost->high) line.words = "at most " + frequency_said(*lost->high) + " (none was seen)";
   } else {

@@ -147,7 +147,7 @@ double share_spent_restoring(const Side& base, const Side& head, MetricName name
       if (pair.base->value && pair.head->value && recovers_more_data(base, head, pair, rules))
         longer_s = std::max(longer_s, *pair.head->value - *pair.base->value);
     }
-  return losses->value.value_or(0) * longer_s / seconds(year);
+  return losses->value.value_or(losses->low.value_or(0)) * longer_s / seconds(year);
 }
 
 // The lost work counts a loss in any partition, so it grows with the cluster even if each partition is as safe as before. Returns that growth.

@@ -255,8 +255,9 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     if (split) lines.push_back({"Hardware", analysis::reworded(hardware_said(*split), figures.cluster.words)});
     if (figures.cluster.layout == analysis::Subject::Cluster::Layout::median) lines.push_back(analysis::layout_line(figures));
     if (auto line = full_disk_line(scenario, evaluation.world(), c)) lines.push_back(std::move(*line));
-    if (const auto often = analysis::frequent_losses(figures.cluster, figures.find(analysis::named::data_loss)))
-      lines.push_back({"Data loss", analysis::once_in(*often) + ", from all causes"});
+    const analysis::Metric* lost = figures.find(analysis::named::data_loss);
+    if (const auto often = analysis::frequent_losses(figures.cluster, lost))
+      lines.push_back({"Data loss", (lost->value ? "" : "at least ") + analysis::once_in(*often) + ", from all causes"});
     analysis::add_line(client_wait_line(scenario.clusters[c]), lines);
     analysis::add_line(giving_up_line(scenario.clusters[c]), lines);
     analysis::add_line(analysis::in_sync_line(figures), lines);

@@ -18,6 +18,8 @@
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/interval.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/clients/redial.hpp"
+#include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/bill/cost_answer.hpp"
@@ -54,6 +56,27 @@ Share share_of(const analysis::Recurring& quorum, const GapSum::Mean& mean, cons
           std::min(1.0, quorum.fraction + quorum.off + quorum.unexamined + interval.high)};
 }
 
+// The sampler assumes that a fault forgets the previous one. Faults that come in bursts return to a broker before it leads again,
+// so they cause fewer elections. Returns the largest share of the gaps that this can save.
+double saved_by_bursts(const world::Options& world, const GapSum& sum) {
+  double saved = 0;
+  for (std::size_t m = 0; m < world.modes.size(); ++m) {
+    const Law& up_time = world.modes[m].up_time;
+    const bool has_shape = up_time.kind == Law::Kind::weibull || up_time.kind == Law::Kind::gamma;
+    if (has_shape && up_time.b < 1) saved += (1 - up_time.b) * sum.some_of(m).value;
+  }
+  return saved > 0 ? std::min(1.0, saved / sum.some().value) : 0;
+}
+
+// A restore stops all brokers, and their clients may stay away for longer. Returns the share of time for which they can at most.
+double away_after_restores(const analysis::Model& model, const world::Options& world, std::size_t cluster) {
+  const clients::Rules& rules = world.services.clients[cluster].rules;
+  if (world::restore_of(world, cluster) == nullptr || !clients::can_stay_away(rules.library.redial)) return 0;
+  double per_s = 0;
+  for (const std::uint32_t atom : model.clusters[cluster].added) per_s += model.atoms[atom].per_s;
+  return per_s * seconds(std::min<Duration>(clients::settled_after(rules, {clients::Disruption::Kind::no_server}), 24h));
+}
+
 std::string with_other_rates(const Gaps& gaps) {
   return gaps.off == 0 ? std::string() : " under other rates, " + analysis::significant(100 * gaps.off, 2) + " % added for that";
 }
@@ -71,7 +94,7 @@ std::string approximation_in(const world::Options& world, const analysis::Model&
 }
 
 void add_uptimes(const std::string& at, const std::string& approximation, const analysis::QuorumAnswer& quorum, const GapSum& sum, const Gaps& gaps,
-                 const analysis::PartitionGaps& full_disks, const analysis::MemberAway& away, analysis::Metrics& out) {
+                 const analysis::PartitionGaps& full_disks, const analysis::MemberAway& away, double in_bursts, analysis::Metrics& out) {
   const std::string method = (quorum.some.off > 0 ? approximation : "quorum exact") + ", gaps by t interval over " +
                              analysis::counted(sum.faults(), "single faults") + " in " + analysis::counted(sum.lives(), "samples") +
                              with_other_rates(gaps) + (sum.is_of_slices() ? ", extrapolated from a part of the partitions" : "") +
@@ -79,7 +102,7 @@ void add_uptimes(const std::string& at, const std::string& approximation, const 
   const double unseen = sum.unseen_per_s() * gaps.election_s;
   const std::size_t first = out.size();
   const auto down = [&](const analysis::Recurring& lost, const GapSum::Mean& mean) {
-    return share_of(lost, mean, gaps, unseen) + away.margin_of(mean.value);
+    return share_of(lost, mean, gaps, unseen) + away.margin_of(mean.value) + analysis::Gap{0, -in_bursts * mean.value, 0};
   };
   const Share some = down(quorum.some, sum.some()) + full_disks.some;
   out.push_back(uptime_metric(at + named::uptime_all, some, method));
@@ -134,8 +157,8 @@ double weight_of_delays(const world::Options& world, std::size_t cluster) {
 }
 
 // `out` has the cluster's uptimes, unless nothing can hit its brokers.
-void add_requests(const world::Options& world, std::size_t cluster, const GapSum& sum, const analysis::QuorumAnswer& quorum,
-                  const std::vector<std::optional<analysis::CapabilityAnswer>>& solved, analysis::Metrics& out) {
+void add_requests(const analysis::Model& model, const world::Options& world, std::size_t cluster, const GapSum& sum,
+                  const analysis::QuorumAnswer& quorum, const std::vector<std::optional<analysis::CapabilityAnswer>>& solved, analysis::Metrics& out) {
   if (world.services.clients.empty()) return;
   const std::string name = metric_prefix(world, cluster) + named::requests_succeeded;
   const std::optional<Share> failing = failing_without(world, cluster, solved, out);
@@ -151,7 +174,7 @@ void add_requests(const world::Options& world, std::size_t cluster, const GapSum
   // Clients that talk to leaders lose only what they wait beyond the failover, so its spread matters too.
   const double of_failovers = rules.way == clients::Way::leader ? lost - on_ways(1 + analysis::ways_off).failed_s : 0;
   const double off = analysis::ways_off * lost + of_failovers + outlasted;
-  Share failed = *failing + analysis::Gap{lost - delayed, lost - delayed - off, lost - delayed + off};
+  Share failed = *failing + analysis::Gap{lost - delayed, lost - delayed - off, lost - delayed + off + away_after_restores(model, world, cluster)};
   failed.value = std::max(failed.value, failed.low);
   out.push_back(uptime_metric(name, failed, "computed like the uptimes; failures between client and cluster are approximated for each fault"));
   out.back().origin = analysis::Origin::approximated;
@@ -171,7 +194,7 @@ void add_losses(const std::string& at, const std::string& approximation, const a
   for (Metric& metric : analysis::loss_metrics(at + "quorum_loss.cluster.", quorum.some, approximation)) out.push_back(std::move(metric));
 }
 
-void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, analysis::Metrics& out) {
+void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, double in_bursts, analysis::Metrics& out) {
   const GapSum::Mean often = sum.failovers();
   const analysis::Interval rate = limits_of(often, gaps);
   const std::string sampled = "t interval over " + analysis::counted(sum.lives(), "samples") + with_other_rates(gaps);
@@ -180,7 +203,7 @@ void add_failovers(const std::string& at, const GapSum& sum, const Gaps& gaps, a
   per_year.origin = mean.origin = analysis::Origin::simulated;
   if (often.value > 0) {
     per_year.value = often.value * seconds_a_year;
-    per_year.low = std::max(0.0, rate.low) * seconds_a_year;
+    per_year.low = (1 - in_bursts) * std::max(0.0, rate.low) * seconds_a_year;
     mean.value = sum.failover_time().value / often.value;
     mean.method = "ratio over " + analysis::counted(sum.lives(), "samples") + ", no interval";
   } else {
@@ -384,13 +407,14 @@ void put_availability(const world::Options& world, const Structure& structure, c
       for (const auto& [name, unit] : {std::pair{named::uptime_all, "1"}, std::pair{"nines", "nines"}, std::pair{named::downtime, "min/year"}})
         report.metrics.push_back({.name = prefix + name, .value = {}, .low = {}, .high = {}, .unit = unit, .method = faultless_method});
     } else if (gaps.lives() >= 2) {
-      add_uptimes(prefix, approximation, solved[c], gaps.of[c], gaps, analysis::full_disk_shares(world, c), away[c], report.metrics);
+      add_uptimes(prefix, approximation, solved[c], gaps.of[c], gaps, analysis::full_disk_shares(world, c), away[c],
+                  saved_by_bursts(world, gaps.of[c]), report.metrics);
       put_band(analysis::catalogue_band(structure.model(), structure.solver(c), world.modes, gaps_by_mode(gaps.of[c], world), draws), prefix, report.metrics);
     }
-    if (gaps.lives() >= 2) add_requests(world, c, gaps.of[c], solved[c], capabilities, report.metrics);
+    if (gaps.lives() >= 2) add_requests(structure.model(), world, c, gaps.of[c], solved[c], capabilities, report.metrics);
     add_losses(prefix, approximation, solved[c], report.metrics);
     if (gaps.lives() >= 2 && !world.modes.empty()) {
-      add_failovers(prefix, gaps.of[c], gaps, report.metrics);
+      add_failovers(prefix, gaps.of[c], gaps, saved_by_bursts(world, gaps.of[c]), report.metrics);
       add_failovers_by_kind(prefix, world, gaps.of[c], report.metrics);
       add_failover_percentiles(prefix, gaps.of[c], away[c], report.metrics);
     }

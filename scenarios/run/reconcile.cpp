@@ -25,8 +25,9 @@ constexpr double to_five_errors = 2.5;  // Widens a 95 % interval so much becaus
 
 // A false alarm is about as rare as one of the self-check.
 bool contradicts(const analysis::Metric& simulated, const analysis::Metric& calculated, double years) {
-  if (!calculated.value) return false;
-  const double nearest = std::clamp(simulated.value.value_or(0), calculated.low.value_or(*calculated.value), calculated.high.value_or(*calculated.value));
+  const std::optional<double> low = calculated.low ? calculated.low : calculated.value, high = calculated.high ? calculated.high : calculated.value;
+  if (!low || !high) return false;
+  const double nearest = std::clamp(simulated.value.value_or(0), *low, *high);
   if (analysis::without_cluster(simulated) == analysis::named::data_loss) {
     const double events = simulated.value.value_or(0) * years;
     return analysis::p_of_sum(events, events, nearest * years) < analysis::SelfCheck::alarm;
@@ -38,6 +39,7 @@ bool contradicts(const analysis::Metric& simulated, const analysis::Metric& calc
 
 // Frequent events are counted more precisely than an approximation gives them.
 bool is_more_precise(const analysis::Metric& simulated, const analysis::Metric& calculated) {
+  if (is_bound(calculated) && calculated.high) return simulated.value && simulated.high && *simulated.high < *calculated.high;
   const auto counted = analysis::relative_error(simulated), approximated = analysis::relative_error(calculated);
   return counted && approximated && *counted < *approximated;
 }

@@ -241,8 +241,13 @@ class Ways {
     };
     During sum;
     std::vector<Leader> leaders;
+    // Where leaders are rebalanced regularly, a cut finds the primary in office, and it stays while it reaches a quorum.
+    const bool is_rebalanced = cluster_.rebalancing.every > 0ns && cluster_.profile.rebalance != raft::Rebalance::none &&
+                               cluster_.profile.priority_election && cluster_.profile.pre_vote != raft::PreVote::off;
     for (const std::vector<world::Replica>& replicas : cluster_.partitions) {
       leaders.clear();
+      const BrokerId preferred = std::ranges::max(replicas, {}, &world::Replica::priority).broker;
+      const auto is_primary = [&](const Leader& one) { return one.server.broker == preferred; };
       for (const world::Replica& replica : replicas) {
         const Server server = server_of(replica);
         const auto reaches = [&](const world::Replica& other) { return !world::separates(site_, cut, server, server_of(other)); };
@@ -250,6 +255,7 @@ class Ways {
         if (reached >= cluster_.needed_of(replicas))
           leaders.push_back({server, replicas.size() - static_cast<std::size_t>(reached), without(server)});
       }
+      if (const auto primary = std::ranges::find_if(leaders, is_primary); is_rebalanced && primary != leaders.end()) leaders = {Leader(*primary)};
       sum.first += mean_over(leaders, [](const Leader&) { return true; }).value_or(0);
       sum.later += after_elections(leaders, cut, effect);
     }

@@ -10,7 +10,7 @@
 
 namespace nines::analysis {
 
-// By what share of itself that figure may be off. Faults are taken one at a time, and each replica is assumed to lead equally often.
+// By what share of itself that figure may be off. Faults are taken one at a time, and without regular rebalancing each replica is assumed to lead equally often.
 inline constexpr double ways_off = 0.25;
 
 // The seconds of a cluster's commands that fail or wait so in a second. That leaves out those that fail anyway, because their partition has no leader or a program is down.

@@ -7,6 +7,7 @@
 
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/procedures/steps.hpp"
+#include "models/world/consequences.hpp"
 #include "models/world/procedures/procedure_healing.hpp"
 #include "models/world/recovery_times.hpp"
 
@@ -150,6 +151,20 @@ class FaultPairs {
   double away_ = 0, unhealed_ = 0;
 };
 
+// The time for which operators force the last replica, averaged over all losses that two of these faults cause.
+double forcing_after_pairs_s(const Model& model, const world::Options& options, std::size_t cluster, const std::vector<std::uint32_t>& faults) {
+  const world::LastReplica* steps = world::last_replica_of(options, cluster);
+  double all = 0, emptied = 0;
+  for (const std::uint32_t a : faults) {
+    all += model.atoms[a].unavailability;
+    if (world::empties_disks(options.modes[model.atoms[a].mode].effect, options.clusters[cluster])) emptied += model.atoms[a].unavailability;
+  }
+  if (steps == nullptr || all <= 0) return 0;
+  const double takes_s =
+      steps->detection.sample_mean_s() + seconds(failure::mean_wait(steps->shift)) + steps->decision.sample_mean_s() + steps->force.sample_mean_s();
+  return takes_s * (emptied / all) * (emptied / all);
+}
+
 }  // namespace
 
 SolvedHealing::SolvedHealing(Model& model, const world::Options& options, std::size_t cluster, const std::vector<Impact>& impacts, std::uint32_t margin)
@@ -167,6 +182,7 @@ SolvedHealing::SolvedHealing(Model& model, const world::Options& options, std::s
     if (impact == impacts.end() || impact->atom != a || std::binary_search(own.begin(), own.end(), a)) all.push_back(a);
   }
   const std::vector<std::vector<std::uint32_t>>& partitions = model.clusters[cluster].partitions;
+  if (options.clusters[cluster].members.healing.replaces_after) forcing_s_ = forcing_after_pairs_s(model, options, cluster, tolerated);
   tolerated_.emplace(model, cluster, partitions, std::move(tolerated), Submodel::Repairs::wait);
   const Submodel faults(model, cluster, partitions, own, Submodel::Repairs::begin_at_once);
   std::vector<AtomLaw> laws = own_laws_of(model);
@@ -230,7 +246,7 @@ void SolvedHealing::derive_single(const Derivation& derivation) const {
 void SolvedHealing::derive_overlaps(const Derivation& derivation) const {
   if (!tolerated_) return;
   const Recurring fixed = tolerated_->solver().some_lost(tolerated_->laws_in(derivation));
-  derivation.allow(margin_, off_ * fixed.fraction, fixed.per_s);
+  derivation.allow(margin_, off_ * fixed.fraction + forcing_s_ * fixed.per_s, fixed.per_s);
   for (const WhileWaiting& one : while_waiting_) {
     double exposed = 0;
     for (const WhileWaiting::Earlier& earlier : one.earlier) exposed += earlier.exposed_s * derivation.sum_of(earlier.faults).per_s;

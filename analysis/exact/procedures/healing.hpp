@@ -44,6 +44,7 @@ class SolvedHealing {
   bool rejoining_matters_ = false;  // The wait of removed servers may cause a tenth of what overlapping faults cost, or more.
   std::vector<WhileWaiting> while_waiting_;
   double waiting_off_ = 0;  // As a share of what these cost.
+  double forcing_s_ = 0;    // The mean recovery after a loss by two faults. The solver counts it, although a replacement may prevent the loss.
   std::optional<Submodel> tolerated_;
 };
 

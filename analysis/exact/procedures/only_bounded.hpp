@@ -15,7 +15,8 @@ inline bool is_incomplete(const Recurring& lost, double beside = 0) {
   constexpr double notable = 0.02, negligible = 1e-10;
   return lost.unexamined > notable * (lost.fraction + beside) + negligible;
 }
-inline bool is_only_bounded(const Recurring& lost, double beside) { return lost.off > lost.fraction + beside || is_incomplete(lost, beside); }
+// Whether the solved share of time may be off by a factor of two, or is incomplete.
+inline bool is_only_bounded(const Recurring& lost, double beside) { return 2 * lost.off > lost.fraction + beside || is_incomplete(lost, beside); }
 
 // Whether this holds for the quorum of some cluster.
 bool has_only_bounded_quorum(const world::Options& options);

@@ -1,6 +1,8 @@
 #include "analysis/exact/procedures/reduce.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <set>
 #include <utility>
 
 #include "analysis/exact/away.hpp"
@@ -18,6 +20,15 @@ bool only_shrinks(const world::Cluster& cluster) {
   return members.healing.rejoining && !members.healing.rejoining->takes && std::ssize(world::holders_of(cluster, 0)) > members.least_voters;
 }
 
+// With fewer zones than voters, each promotion by zones can move the majority of a partition to another zone for good.
+bool moves_majorities(const world::Options& world, const world::Cluster& cluster) {
+  if (!cluster.members.healing.by_zones || !cluster.members.healing.promotes || cluster.partitions.size() < 2) return false;
+  std::set<ZoneId> zones;
+  for (const world::Replica& replica : cluster.partitions.front())
+    zones.insert(world.topology.nodes[world.brokers[replica.broker.index()].node.index()].zone);
+  return zones.size() > 1 && zones.size() < cluster.partitions.front().size();
+}
+
 bool has_in_sync_replicas(const world::Cluster& cluster) { return cluster.in_sync.has_value(); }
 
 // The procedures of such a cluster are those of its controllers, so they go with them.
@@ -31,8 +42,10 @@ void remove_controllers(world::Options& world) {
 void remove_mechanism(Mechanism what, world::Options& world) {
   switch (what) {
     case Mechanism::empty_wait:
-    case Mechanism::improvised:
-    case Mechanism::healing: return;  // They never need a simulation.
+    case Mechanism::improvised: return;  // They never need a simulation.
+    case Mechanism::healing:
+      for (world::Cluster& cluster : world.clusters) cluster.members.healing.by_zones = false;
+      return;
     case Mechanism::no_replacement:
       for (world::Cluster& cluster : world.clusters) cluster.members.replaces_empty = true;
       return;
@@ -123,6 +136,9 @@ std::optional<Omitted> obstacle_in_faults(const world::Options& world) {
     return because(Mechanism::no_replacement, "members that nobody replaces (operations.memberReplacement) make each year worse than the last");
   if (std::any_of(world.clusters.begin(), world.clusters.end(), only_shrinks))
     return because(Mechanism::rejoining, "removed servers that nobody adds back (operations.memberReplacement) make each year worse than the last");
+  if (std::ranges::any_of(world.clusters, std::bind_front(moves_majorities, std::cref(world))))
+    return because(Mechanism::healing,
+                   "promotions by redundancy zones change which zone has the majority, but the exact method needs a fixed layout");
   const auto empties_in_updates = [](const failure::Mode& mode) { return mode.rollout && traits(mode.effect).damages_disks(); };
   if (std::ranges::any_of(world.modes, empties_in_updates))
     return because(Mechanism::upgrade, "each step of a rolling update empties a broker, and the exact method cannot track how far it has caught up");

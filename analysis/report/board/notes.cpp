@@ -121,7 +121,9 @@ std::string lost_data_note(const Shown& shown, LossKind outage, LossKind destruc
 std::string open_data_loss_note(const Shown& shown) {
   const auto worst_rate = [](const Design* design) {
     const Metric* lost = design->find(named::data_loss);
-    return lost != nullptr && lost->value && !lost->detail.empty() ? lost->high.value_or(0) : 0;
+    if (lost == nullptr) return 0.0;
+    const bool is_open = lost->value ? !lost->detail.empty() : lost->origin == Origin::approximated;
+    return is_open ? lost->high.value_or(0) : 0;
   };
   const double most = worst_rate(std::ranges::max(shown, {}, worst_rate));
   if (most <= 0) return {};
@@ -136,8 +138,10 @@ std::string open_data_loss_note(const Shown& shown) {
 std::string frequent_data_loss_note(const Shown& shown) {
   constexpr double once_in_a_century = 0.01;
   const auto rate = [](const Design& design) {
-    const double per_year = design.value(named::data_loss).value_or(0);
-    return per_year > once_in_a_century ? interval_said(per_year) : "";
+    const Metric* lost = design.find(named::data_loss);
+    const double per_year = lost == nullptr ? 0 : lost->value.value_or(lost->low.value_or(0));
+    return per_year > once_in_a_century ? interval_said(per_year) + (lost->value ? "" : " or more often")
+                                        : "";
   };
   return by_design(shown, rate, [](const std::string& interval, const Called& designs, bool) {
     return capitalized(designs.loses()) + "data once in " + interval;

@@ -266,8 +266,9 @@ std::optional<analysis::Metric> loss_rate_metric(const std::string& prefix, cons
   if (flushes_late) event += ", or machines lose what they have not flushed";
   if (moves > 0) event += ", or operators move to the standby";
   if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
+  const bool is_estimate = loss.high_per_s <= 2 * loss.lost.per_s;  // Otherwise the truth may be anywhere between the limits.
   return analysis::Metric{.name = prefix + analysis::named::data_loss,
-                          .value = loss.lost.per_s * seconds(year),
+                          .value = is_estimate ? std::optional(loss.lost.per_s * seconds(year)) : std::nullopt,
                           .low = (is_sharp ? loss.lost.per_s : loss.low_per_s) * seconds(year),
                           .high = (is_sharp ? loss.lost.per_s : loss.high_per_s) * seconds(year),
                           .unit = "1/year",
