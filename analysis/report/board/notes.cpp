@@ -139,7 +139,8 @@ std::string frequent_data_loss_note(const Shown& shown) {
   constexpr double once_in_a_century = 0.01;
   const auto rate = [](const Design& design) {
     const Metric* lost = design.find(named::data_loss);
-    const double per_year = lost == nullptr ? 0 : lost->value.value_or(lost->low.value_or(0));
+    if (lost == nullptr) return std::string();
+    const double per_year = lost->value.value_or(lost->low.value_or(0));
     return per_year > once_in_a_century ? interval_said(per_year) + (lost->value ? "" : " or more often")
                                         : "";
   };

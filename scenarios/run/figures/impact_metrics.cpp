@@ -45,8 +45,8 @@ void add_impact(const std::string& family, const FaultImpacts::OfMode& of, analy
   }
   if (worst.may_last_longer()) time.method = fmt::format("lower bound, without the wait for {}: {}", worst.omitted_wait, of.method);
   if (worst.omits_dials || worst.may_last_longer()) {
-    time.low = time.value;
-    keep_limit(&analysis::Metric::low, time);
+    time.low = std::exchange(time.value, std::nullopt);
+    if (worst.may_last_longer()) keep_limit(&analysis::Metric::low, time);
     time.origin = analysis::Origin::approximated;
   }
   analysis::Metric& share = out.emplace_back(calculated_figure(family + "share", worst.share, "1", of.method));

@@ -123,7 +123,7 @@ class ClientLibraries(unittest.TestCase):
                 ("consul-1", "options: {ping: 5s}", 3, "set client.library"),
                 ("nats-2.14", "library: etcd-go", 0, "a client of etcd, not of NATS"),
                 ("etcd-3.6", "library: etcd-go, options: {DialKeepAliveTime: 2s}", 0, "uses 10s"),
-                ("camunda-8.9", "library: camunda-java-grpc, options: {keepAlive: 20s}", 0, "below 30s")):
+                ("camunda-8.9", "library: camunda-java-grpc, options: {keepAlive: 20s}", 0, "uses 40s in place of this keepAlive")):
             with self.subTest(client=client):
                 self.write(profile, client)
                 self.assertRegex(self.text("validate c.yaml", codes=(code,)), r"c\.yaml:8:\d+: .*" + words)
@@ -172,6 +172,7 @@ class ClientLibraries(unittest.TestCase):
             self.write("nats-2.14", "options: {PingInterval: 5s}, via: {kind: service, removesAfter: %ds}" % removed_s)
             wait = self.json("run c.yaml --method exact")["metrics"]["loss.node.seconds"]
             self.assertGreater(wait["high"], removed_s)
+            self.assertEqual(wait["value"] is None, is_bound)
             self.assertEqual(" for over " in self.text("run c.yaml --method exact"), is_bound)
         self.assertIn("Dead server clients wait over 31 s", self.text("explain c.yaml"))
 

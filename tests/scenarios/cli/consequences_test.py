@@ -79,7 +79,8 @@ class Consequences(unittest.TestCase):
     def test_people_who_fail_over_do_not_restore(self):
         lost = self.metrics("run camunda-two-regions-failover --method exact", "cluster.replication=3", "operations.backup={every: 1h}",
                             "faults.lost={scope: region, effect: replace, rate: 0.2/year, duration: 3days}")["data_loss.per_year"]
-        self.assertLess(lost["value"], 0.02)
+        self.assertLess(lost["low"], 0.02)
+        self.assertIsNone(lost["value"])  # Each failover may lose the last writes.
 
     # Two members overlap in 21 min a year. One is away 1.1 % of the time, the others lose 12 disks a year, and each then waits 4 h: 31 min more.
     def test_an_empty_member_waits_for_a_quorum(self):

@@ -95,7 +95,7 @@ class DatabaseWriter(unittest.TestCase):
 
     def test_operators_promote_only_in_their_working_hours(self):
         self.write("")
-        slow = self.figures("run c.yaml --method exact --set operations.coverage=8x5 --set faults.it.duration=7days")
+        slow = self.figures("run c.yaml --method exact --set operations.coverage=8x5 --set faults.it.duration=7days --set faults.it.rate=0.1/year")
         self.assertGreater(slow["loss.region.database"], 10 * 3600)
 
     def test_mistakes_are_named(self):

@@ -79,7 +79,8 @@ class KnownProblems(unittest.TestCase):
 
     def test_a_scripted_slow_disk_fails_as_many_requests_as_a_random_one(self):
         def failed(*settings):
-            return 1 - self.metrics(CAMUNDA + CRASHES, "--replications=3", "cluster.load={processInstances: 60/s}", *settings)["requests.succeeded"]["value"]
+            metrics = self.metrics(CAMUNDA + CRASHES, "--replications=3", "cluster.load={processInstances: 60/s}", *settings)
+            return 1 - metrics["requests.succeeded"]["value"]
 
         scripted = failed("script=[{at: 1day, fault: slow-disk, on: broker-0, for: 3days, extraDelay: 300ms}]")
         drawn = failed("faults.slow={scope: broker, effect: slow-disk, extraDelay: 300ms, rate: 1/year, duration: 1day}")

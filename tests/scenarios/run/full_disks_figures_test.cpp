@@ -125,7 +125,8 @@ TEST(FullDisks, AreSimulatedIfStopsOftenMeetEarlierBacklogs) {
   EXPECT_EQ(Evaluator().evaluate(read(settings)).method(), Request::Method::simulate);
   EXPECT_GT(figure(settings, "downtime.minutes_per_year", Request::Method::simulate), 300);
   const Evaluation solved = Evaluator().evaluate(read(settings), {.method = Request::Method::exact});
-  EXPECT_THAT(solved.report().alarms, testing::Contains(testing::HasSubstr("understates")));
+  ASSERT_EQ(solved.refusal().size(), 1U);
+  EXPECT_THAT(solved.refusal().front().what, testing::HasSubstr("before the previous backlog is cleared"));
 }
 
 TEST(FullDisks, OfTwoClustersDoNotCoincide) {
