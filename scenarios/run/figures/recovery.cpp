@@ -266,7 +266,9 @@ std::optional<analysis::Metric> loss_rate_metric(const std::string& prefix, cons
   if (flushes_late) event += ", or machines lose what they have not flushed";
   if (moves > 0) event += ", or operators move to the standby";
   if (!at_worst.empty()) event += "; the upper limit holds " + at_worst;
-  const bool is_estimate = loss.high_per_s <= 2 * loss.lost.per_s;  // Otherwise the truth may be anywhere between the limits.
+  // If the upper limit is far above the expected rate, the truth may be anywhere between the limits.
+  constexpr double negligible_per_year = 1e-6;
+  const bool is_estimate = loss.high_per_s <= 2 * loss.lost.per_s + negligible_per_year / seconds(year);
   return analysis::Metric{.name = prefix + analysis::named::data_loss,
                           .value = is_estimate ? std::optional(loss.lost.per_s * seconds(year)) : std::nullopt,
                           .low = (is_sharp ? loss.lost.per_s : loss.low_per_s) * seconds(year),

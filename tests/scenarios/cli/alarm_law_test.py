@@ -78,7 +78,7 @@ PROBLEMS = {
     "readiness": ("etcd", ["operations.upgrades={every: 7days}", "cluster.state=1GiB"], ["cluster.start={readyWhen: running}"], UPTIME),
     "one_replica": ("kafka", [], ["cluster.replication=1"], [*UPTIME, "data_loss.per_year"]),
     "minimum": ("kafka", [], ["cluster.inSync.minReplicas=3"], UPTIME),
-    "two_racks": ("kafka", ["cluster.brokers=6", "cluster.partitions=6"], [POOL + "zones=[eu-west-1/a, eu-west-1/b]"], ["layout.survives_zone", *UPTIME]),
+    "two_racks": ("kafka", ["cluster.inSync.minReplicas=2"], [POOL + "zones=[eu-west-1/a, eu-west-1/b]"], ["layout.survives_zone", *UPTIME]),
     "no_racks": ("kafka", ["cluster.brokers=6", "cluster.partitions=24"], [POOL + "zones=[eu-west-1/a, eu-west-1/b]", "cluster.placement=random"],
                  ["layout.survives_zone"]),
     "controllers": ("kafka", OWN_CONTROLLERS, ["topology.nodePools.own.zones=eu-west-1/a"], ["layout.survives_zone"]),

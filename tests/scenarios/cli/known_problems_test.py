@@ -89,7 +89,8 @@ class KnownProblems(unittest.TestCase):
 
     def test_indices_without_a_replica_need_every_node_of_the_storage(self):
         def down(replicas):
-            storage = ["cluster.components={secondaryStorage: {replicas: 3}}", f"costs.secondaryStorage={{disk: {{type: gp3, size: 1Ti}}, replicas: {replicas}}}"]
+            storage = ["cluster.components={secondaryStorage: {replicas: 3}}",
+                       f"costs.secondaryStorage={{disk: {{type: gp3, size: 1Ti}}, replicas: {replicas}}}"]
             metrics = self.metrics(CAMUNDA + CRASHES, EXACT, "faults.crash={scope: node, effect: stop, rate: 1/year, duration: 1h}", *storage)
             return max(1 - metric["value"] for name, metric in metrics.items() if name.startswith("capability."))
 

@@ -53,7 +53,8 @@ void expect_agreement(world::Options world, double faults, std::initializer_list
     ASSERT_TRUE(seen.value && seen.low && seen.high) << name << ": " << seen.method;
     EXPECT_LE(ours.low.value(), *seen.high) << name;
     EXPECT_GE(ours.high.value(), *seen.low) << name;
-    // Wide limits must not hide a wrong value.
+    // Wide limits must not hide a wrong value. Only a rate whose limits are far apart has none.
+    if (!ours.value && ours.high > 2 * ours.low.value()) continue;
     EXPECT_LE(ours.value.value(), 1.25 * *seen.high) << name;
     EXPECT_GE(ours.value.value(), 0.8 * *seen.low) << name;
   }
