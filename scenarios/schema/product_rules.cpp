@@ -8,6 +8,7 @@
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "scenarios/schema/client_rules.hpp"
+#include "scenarios/schema/kafka/timers.hpp"
 #include "scenarios/schema/kafka/topics.hpp"
 #include "scenarios/schema/layout.hpp"
 
@@ -92,8 +93,7 @@ void reject_timers(const Cluster& cluster, const Product& product, std::vector<R
                     timer_said(heartbeat * product.least_heartbeats), timer_said(timeout)));
   else if (product.longest_election_timeout > 0ns && timeout > product.longest_election_timeout)
     add(fmt::format("does not start with an election timeout above {}, and this one is {}", timer_said(product.longest_election_timeout), timer_said(timeout)));
-  constexpr Duration fetch_wait = 500ms;  // Kafka's ReplicationConfigs, replica.fetch.wait.max.ms.
-  if (product.in_sync && product.in_sync->rules.lag < fetch_wait)
+  if (is_lag_below_fetch_wait(product))
     all.push_back({"timers", {"inSync.lag"}, product.words.name + " does not start if replica.lag.time.max.ms is below replica.fetch.wait.max.ms, which is 500 by default"});
 }
 
