@@ -155,11 +155,10 @@ void add_backup_recovery(const world::Options& world, const world::BackupRestore
                                   "set in the scenario, and at least the duration of a backup"));
   const world::LostWork lost = world::lost_work(restore, world::restore_from(world, restore, failure::Scope::node));
   add("rpo.backup", {lost.mean_s, lost.mean_s, lost.mean_s}, "the loss can happen at any time between two backups");
-  add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "the loss happens just before a backup is complete");
-  if (destroyer == nullptr) return;
-  analysis::Metric& most = out.back();
-  keep_limit(&analysis::Metric::low, most);
-  most.method = "lower bound: the oldest backup that is restored; " + most.detail;
+  if (destroyer != nullptr)
+    out.push_back(all_data_lost(prefix + "rpo.backup.max"));
+  else
+    add("rpo.backup.max", {lost.most_s, lost.most_s, lost.most_s}, "the loss happens just before a backup is complete");
 }
 
 // The RTO and the RPO: the worst that the permanent loss of any one zone or region does.

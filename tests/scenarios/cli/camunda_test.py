@@ -51,6 +51,7 @@ class Camunda(unittest.TestCase):
                   " away: {scope: external, effect: stop, rate: 20/year, duration: 10h, source: test}}")
         text = SCENARIO.split("operations")[0].replace("3, partitions: 3, replication: 3", "1, partitions: 1, replication: 1")
         text = text.replace("components: {}", "components: {secondaryStorage: {runs: external}}")
+        text = text.replace("{processInstances: 2/s}", "none")  # The solver cannot follow the backlogs of so many stopped exports.
         text += f"catalogs: {{faults: none}}\nfaults: {faults}\n"
         solved, simulated = (1 - json.loads(self.nines(f"run it.yaml --format json {method}", text))["metrics"]
                              ["capability.start-process-instance.uptime"]["value"] for method in ("--method exact", "--replications 1000"))

@@ -63,8 +63,9 @@ class KnownProblems(unittest.TestCase):
         metrics = self.metrics(ETCD, "--replications=3", waits, "topology.nodePools.pool.zones=eu-west-1/a",
                                "operations.backup={every: 1h, place: same-region}")
         bounds = {name: metric["value"] for name, metric in metrics.items() if metric["method"].startswith(("lower bound", "only a bound"))}
-        self.assertLessEqual({"loss.zone.seconds", "rpo.backup.max"}, set(bounds))
+        self.assertIn("loss.zone.seconds", bounds)
         self.assertEqual(set(bounds.values()), {None})
+        self.assertIsNone(metrics["rpo.backup.max"]["value"])
 
     def test_a_time_limit_that_is_too_short_for_a_simulation_gets_the_analytical_figures(self):
         metrics = self.metrics(CAMUNDA, "--max-time=20s", "--years=200", "faults.broker-crash.rate=3000/year", "faults.broker-crash.duration=1min")

@@ -42,5 +42,5 @@ tr -s ' \n' ' ' <out >flat
 says flat "every failover loses the last writes"
 
 "$NINES" run camunda-single-node --method=exact --set 'operations.backup={every: 30min, place: same-region}' --set 'expect=[rpo.backup.max <= 1h]' --full >out
-grep -q "undecided.*destroys the backups too" out || fail "backups that are lost with the region limit the lost work"
+grep -q "Not met.*rpo.backup.max is all data" out || fail "backups that are lost with the region limit the lost work"
 finish
