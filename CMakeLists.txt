@@ -97,7 +97,6 @@ add_subdirectory(sim)
 add_subdirectory(models)
 add_subdirectory(scenarios)   # Ninja compiles in this order. The longest jobs are here, and must not be the last.
 add_subdirectory(analysis)
-include(scenarios/package/moved.cmake)
 include(scenarios/package/aliases.cmake)
 if(NINES_INSTALL)
   include(scenarios/package/install.cmake)

@@ -7,13 +7,6 @@ nines_library(analysis/export analysis_stats nines::hdf5 nlohmann_json::nlohmann
 nines_library(analysis/report analysis_stats analysis_choose models_workload nlohmann_json::nlohmann_json fmt::fmt)
 nines_library(analysis/choose sim_base)
 
-# exact/chain.hpp is released, but the program does not use it, and its sparse solver takes long to compile. So it is a library of its own, which
-# only other projects get with analysis_exact.
-add_library(analysis_chain STATIC exact/chain.cpp)
-target_link_libraries(analysis_chain PUBLIC sim_base Eigen3::Eigen PRIVATE $<BUILD_INTERFACE:nines_options>)
-nines_export(analysis_chain analysis/exact)
-nines_link_for_users(analysis_exact analysis_chain)
-
 # The program contains the pages that show answers in a browser.
 set(pages ${CMAKE_CURRENT_SOURCE_DIR}/report/page)
 file(GLOB page_parts CONFIGURE_DEPENDS ${pages}/*/*.html ${pages}/*/*.css ${pages}/*/*.js ${pages}/*/*.mjs)
@@ -26,5 +19,4 @@ add_custom_command(
   VERBATIM)
 nines_generated(analysis_report ${pages_code})
 
-nines_quick(-O1 analysis_chain)
 nines_quick(-Og analysis_export analysis_report analysis_why)

@@ -1,5 +1,5 @@
 nines_library(models/quorum sim_base)
-nines_library(models/topology sim_base Boost::headers)
+nines_library(models/topology sim_base)
 nines_library(models/cost sim_base)
 nines_library(models/clients sim_base)
 nines_library(models/raft sim_kernel models_quorum)

@@ -25,7 +25,6 @@ add_custom_command(
   COMMENT "Parsing the catalogues"
   VERBATIM)
 nines_library(scenarios/run scenarios_schema analysis_choose analysis_load analysis_report analysis_why analysis_rare scenarios_parallel spdlog::spdlog)
-nines_link_for_users(scenarios_run analysis_export)   # Evaluating a design needs no HDF5, but users of nines::run write their results with it.
 nines_generated(scenarios_run ${embedded_code} ${packed_code})
 
 # Random tests of the Raft core: `nines fuzz`.

@@ -21,10 +21,7 @@ struct Excess {
   std::vector<FailoverTimes::Sample> failover_times{};  // Each of them. add() leaves this list unchanged.
   double every_lost_s = 0;                              // No excess, but a measure for it: the time in which no partition has a quorum.
   double delayed_s = 0;                                 // The part of mean_s in which commands only wait for a leader.
-  // Always 0 and false. Programs for earlier releases may read them.
-  double missed_some_s = 0, missed_every_s = 0;
-  bool measures_missed = false;
-  DownCounts down{};  // Only of a slice (parts/slices.hpp). add() leaves it unchanged.
+  DownCounts down{};                                    // Only of a slice (parts/slices.hpp). add() leaves it unchanged.
   bool operator==(const Excess&) const = default;
   void add(const Excess& other, double times) {
     some_s += times * other.some_s;

@@ -133,8 +133,6 @@ class GapSum {
   double mean_of(std::size_t mode, double Excess::*what) const;  // One mode's part of a mean.
   Mean some_of(std::size_t mode) const;                          // One mode's part of some(); with the spread between lives only.
 
-  double error_against(std::uint64_t /*whole_lives*/) const { return 0; }  // Only for programs of earlier releases.
-
   // Where no fault left a gap: at most so many of them did (rule of three, each mode by itself). Infinity before the first life.
   double unseen_per_s() const;
 

@@ -205,16 +205,6 @@ ModeMeans means_of(const failure::Mode& mode) {
   return {long_ones.up_s, long_ones.mean_s, grows};
 }
 
-void atom_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vector<AtomLaw>& laws) {
-  fault_laws(model, modes, laws);
-  if (!model.operations) return;
-  std::vector<Law> durations = model.operations->durations();
-  for (std::size_t m = 0; m < durations.size(); ++m)
-    if (const double own_s = durations[m].sample_mean_s(); own_s > 0 && modes[m].down_s > 0)
-      durations[m] = durations[m].stretched(modes[m].down_s / own_s);
-  model.operations->derive(durations, laws);
-}
-
 AtomLaw fault_law(const Atom& atom, const std::vector<ModeMeans>& modes) {
   return atom.role == Atom::Role::fault ? law_of(atom, modes[atom.mode], atom.start_s) : AtomLaw{atom.unavailability, atom.per_s};
 }

@@ -115,7 +115,6 @@ ModeMeans means_of(const failure::Mode& mode);
 struct AtomLaw {
   double unavailability = 0, per_s = 0;
 };
-void atom_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vector<AtomLaw>& laws);  // One per atom.
 // The same for the faults only. Derived atoms keep the model's own laws.
 void fault_laws(const Model& model, const std::vector<ModeMeans>& modes, std::vector<AtomLaw>& laws);
 // The same for other modes. Here starts follow the durations too, because a longer stop makes a snapshot more likely.

@@ -48,16 +48,6 @@ Prediction predict(const Line& line, double x, double confidence) {
   return {value, interval.low, interval.high};
 }
 
-BatchCost fit_batch_cost(std::span<const double> batch, std::span<const double> cpu_s) {
-  std::vector<double> share;
-  for (const double entries : batch) share.push_back(1 / entries);
-  BatchCost cost;
-  cost.line = fit_line(share, cpu_s);
-  cost.each_s = cost.line.at_zero;
-  cost.batch_s = cost.line.slope;
-  return cost;
-}
-
 workload::Deployment ClosedLoopFit::deployment(double rtt_s) const {
   workload::Deployment d;
   d.service.bytes = set_up.bytes;

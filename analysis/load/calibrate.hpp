@@ -31,14 +31,6 @@ struct Prediction {
 // Of one further measurement at x, with this confidence, by Student's law. No interval from two points: infinite.
 Prediction predict(const Line& line, double x, double confidence = 0.95);
 
-// CPU of a command = a + b / batch.
-struct BatchCost {
-  double each_s = 0;   // a
-  double batch_s = 0;  // b
-  Line line;           // In 1 / batch.
-};
-BatchCost fit_batch_cost(std::span<const double> batch, std::span<const double> cpu_s);
-
 // One row of a closed-loop benchmark of one group: `clients` that send the next command when the last was answered.
 struct ClosedLoopRow {
   int clients = 1;
@@ -70,8 +62,6 @@ struct ClosedLoopFit {
   // closed_loop() of it, with clients that talk to the leader.
   Latency loop(int clients, double rtt_s) const;
   Latency loop(int clients) const { return loop(clients, set_up.rtt_s); }
-  // Clients at which throughput stops growing in proportion: unloaded time / bottleneck.
-  double knee() const { return unloaded_s / each_s; }
 };
 // Least squares of the logarithms of throughput, by closed_loop() of the product itself. One row must have one client: it gives `rest_s`. One more row
 // gives `each_s`; from two on `batch_s` too.

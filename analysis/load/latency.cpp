@@ -394,13 +394,6 @@ Latency latency_at(const Deployment& deployment, const State& state, double per_
   return latency_of(Paths(deployment, state, 1, routing).at(per_s), per_s);
 }
 
-std::vector<Latency> latency_curve(const Deployment& deployment, const State& state, std::span<const double> shares) {
-  const double most = workload::capacity(deployment, state).per_s;
-  std::vector<Latency> curve;
-  for (const double share : shares) curve.push_back(latency_at(deployment, state, share * most));
-  return curve;
-}
-
 Latency closed_loop(const Deployment& deployment, const State& state, int clients, double think_s) {
   if (clients <= 0) return {};
   Paths paths(deployment, state, (clients - 1.0) / clients);

@@ -30,9 +30,6 @@ struct Latency {
 // them to the partitions in turn, which keeps queues shorter than chance does.
 Latency latency_at(const workload::Deployment& deployment, const workload::State& state, double per_s, workload::Routing routing = workload::Routing::even);
 
-// At these shares of the capacity (Routing::even).
-std::vector<Latency> latency_curve(const workload::Deployment& deployment, const workload::State& state, std::span<const double> shares);
-
 // `clients` that send the next command when the last was answered and they have thought: throughput and latency.
 Latency closed_loop(const workload::Deployment& deployment, const workload::State& state, int clients, double think_s = 0);
 

@@ -123,8 +123,6 @@ Cells cells(const Metric& metric) {
   return cells;
 }
 
-std::string short_method(std::string_view method) { return std::string(method); }
-
 std::string meaning_of(const Metric& metric) {
   if (!metric.detail.empty() && without_cluster(metric).starts_with("capability.")) return "most by " + metric.detail;
   return std::string(meaning(without_cluster(metric)));

@@ -27,9 +27,6 @@ std::string from_to(std::string first, const std::string& second);
 // A service level as people write it: "99.95 %".
 std::string level_text(double level);
 
-// A method for a column of a table: the same phrase as in JSON, CSV and Markdown.
-std::string short_method(std::string_view method);
-
 // What a metric measures, in a few words. Empty for a name that is no metric's.
 std::string_view meaning(std::string_view name);
 std::string meaning_of(const Metric& metric);  // The same, or the main causes of a capability's outages.

@@ -7,8 +7,6 @@
 
 namespace nines::analysis {
 
-std::vector<Gate> gates_of(const Report& report) { return verdict_gates({}, report.expectations, Enforced::expectations, {}); }
-
 Verdict worst(const std::vector<Gate>& gates) {
   const auto some = [&](Verdict verdict) {
     return std::any_of(gates.begin(), gates.end(), [&](const Gate& gate) { return gate.counts && gate.verdict == verdict; });

@@ -35,9 +35,6 @@ struct Gate {
   enum class Kind : std::uint8_t { check, error, remark } kind = Kind::check;
 };
 
-// A line of `expect:` is a gate.
-std::vector<Gate> gates_of(const Report& report);
-
 // The worst of those that count: failed before undecided before passed. None: passed.
 Verdict worst(const std::vector<Gate>& gates);
 

@@ -141,10 +141,8 @@ struct Report {
 
 enum class Color : std::uint8_t { off, on };
 
-std::string table(const Report& report, Color color);
-// The same without its title: all figures, or only the sections called so (see metric_sections(); "causes", "checks").
+// All figures as a table, or only the sections called so (see metric_sections(); "causes", "checks").
 std::string figures(const Report& report, Color color, const std::vector<std::string>& sections = {});
-std::vector<std::string> sections_of(const Report& report);  // Those that it has.
 std::string json(const Report& report);
 std::string csv(const Report& report);
 std::string markdown(const Report& report);

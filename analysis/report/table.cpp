@@ -141,24 +141,6 @@ void add_bars(std::string& out, const Chapter& chapter, const Paint& paint) {
 
 }  // namespace
 
-std::vector<std::string> sections_of(const Report& report) {
-  std::vector<std::string> keys;
-  const auto add = [&](const std::string& key) {
-    if (std::find(keys.begin(), keys.end(), key) == keys.end()) keys.push_back(key);
-  };
-  for (const Chapter& chapter : chapters(report)) {
-    for (const Section& section : chapter.sections) add(section.key);
-    if (!chapter.bars.empty()) add("causes");
-  }
-  if (!report.expectations.empty()) add("checks");
-  return keys;
-}
-
-std::string table(const Report& report, Color color) {
-  const Provenance& from = report.provenance;
-  return Paint(color).bold(plain(from.scenario)) + (from.question.empty() ? "" : ": " + plain(from.question)) + '\n' + figures(report, color);
-}
-
 std::string figures(const Report& report, Color color, const std::vector<std::string>& sections) {
   const Paint paint(color);
   const Chosen chosen(sections);

@@ -25,8 +25,6 @@ struct Cause {
   double share = 0;
 };
 std::string three_of(const std::vector<Cause>& causes);  // "zone-outage 46 %, node-loss 26 %, ...": the first three.
-// Precedes them in the methods of results that have no Metric::detail.
-inline constexpr std::string_view most_by = "; most by ";
 
 struct Legend;
 

@@ -23,7 +23,6 @@ class LossSampler {
   // All of them must outlive it.
   LossSampler(const Model& model, std::size_t cluster, const world::Options& options, const CutSets& cuts);
 
-  double sum_of_cuts() const { return sum_; }  // Of the probabilities of the cut sets.
   // The i-th of n: spread evenly over the cut sets and what may hold them down.
   Loss draw(std::uint64_t i, std::uint64_t n, std::uint64_t seed) const;
   // The same, but faster. `watch` is of the same model; everything in it is up before and afterwards.

@@ -99,24 +99,4 @@ std::vector<std::string> faults_of(const Partitions& placement, int brokers, int
   return faults;
 }
 
-bool has_primary(const Partition& partition) {
-  int highest = 0;
-  int holders = 0;
-  for (const Assignment& here : partition) {
-    if (here.priority > highest) holders = 0;
-    highest = std::max(highest, here.priority);
-    if (here.priority == highest) ++holders;
-  }
-  return holders == 1;
-}
-
-std::vector<int> primaries(const Partitions& placement, int brokers) {
-  std::vector<int> counts(static_cast<std::size_t>(brokers), 0);
-  for (const Partition& partition : placement) {
-    const auto primary = std::max_element(partition.begin(), partition.end(), [](const auto& a, const auto& b) { return a.priority < b.priority; });
-    if (primary != partition.end()) ++counts[static_cast<std::size_t>(primary->broker)];
-  }
-  return counts;
-}
-
 }  // namespace nines::broker

@@ -41,10 +41,4 @@ Partitions rack_aware(std::span<const ZoneOfBrokers> zones, int partitions);
 // partition lists exactly `replication` different brokers of 0 .. brokers - 1 with priorities from 1 up.
 std::vector<std::string> faults_of(const Partitions& placement, int brokers, int replication);
 
-// Whether one broker alone has the highest priority; without that a partition has no primary (Zeebe FixedPartitionDistributor).
-bool has_primary(const Partition& partition);
-
-// For how many partitions each broker is the primary: what a balanced cluster's leadership looks like.
-std::vector<int> primaries(const Partitions& placement, int brokers);
-
 }  // namespace nines::broker

@@ -262,16 +262,6 @@ std::vector<std::string> regions(const PriceBook& book) {
   return sorted(names);
 }
 
-std::vector<std::string> regions_of_machine(const PriceBook& book, std::string_view type) {
-  std::set<std::string> names;
-  for (const auto& row : book.machines)
-    if (row.type == current_name(book, type)) names.insert(row.region);
-  for (const auto& row : book.hardware)
-    if (row.type == type) names.insert(row.region);
-  names.erase("");
-  return sorted(names);
-}
-
 bool is_stale(const Date& priced, const Date& as_of) { return day_number(as_of) - day_number(priced) > stale_after_days; }
 
 std::vector<Outlier> outliers(const PriceBook& book) {

@@ -191,8 +191,6 @@ std::vector<std::string> machine_types(const PriceBook& book);
 std::vector<std::string> disk_types(const PriceBook& book);
 std::vector<std::string> service_names(const PriceBook& book);
 std::vector<std::string> regions(const PriceBook& book);
-// Where this machine is sold: the regions of its rows; empty where it is sold everywhere or not at all.
-std::vector<std::string> regions_of_machine(const PriceBook& book, std::string_view type);
 
 inline constexpr std::int64_t stale_after_days = 180;
 bool is_stale(const Date& priced, const Date& as_of);

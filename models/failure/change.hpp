@@ -1,6 +1,7 @@
 // What a failure source tells a world: which element, what happens to it, and where in the story of one fault that is.
 #pragma once
 
+#include <concepts>
 #include <cstdint>
 
 #include "models/failure/detail/start.hpp"
@@ -34,6 +35,11 @@ struct Change {
   Duration extra_delay{0};  // slow, slow_disk
   double loss = 0;          // lossy, slow_cpu
   Start start{};            // Of the end of a stop. The machine and the process have been back for start.counts().
+};
+
+template <class T>
+concept FailureSource = requires(T source, Instant now) {
+  { source.next(now) } -> std::same_as<Change>;  // The next change at or after now; never later than the one after it. at == never: no more.
 };
 
 }  // namespace nines::failure

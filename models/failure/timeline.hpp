@@ -3,7 +3,6 @@
 // A failure source of your own needs only next(); see FailureSource.
 #pragma once
 
-#include <concepts>
 #include <cstdint>
 #include <deque>
 #include <memory>
@@ -23,11 +22,6 @@
 #include "sim/kernel/loop.hpp"
 
 namespace nines::failure {
-
-template <class T>
-concept FailureSource = requires(T source, Instant now) {
-  { source.next(now) } -> std::same_as<Change>;  // The next change at or after now; never later than the one after it. at == never: no more.
-};
 
 // When the brokers of one cluster are available again after a stop.
 struct ReturnRules {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/failure/timeline.hpp"
+#include "models/services/capability_outage.hpp"
 #include "models/services/services.hpp"
 
 namespace nines::services {
@@ -24,14 +25,6 @@ struct ClusterDown {
   std::uint32_t cluster = 0;
   Instant start, end;
   std::uint16_t mode = 0;
-};
-
-// A maximal interval in which a capability was missing, for some partitions at least.
-struct CapabilityOutage {
-  std::uint32_t capability = 0;
-  Instant start, end;
-  Duration mean{0};        // The share of the partitions for which it was missing, times how long.
-  std::uint16_t mode = 0;  // Of what began it: of the world's modes, then its scripted faults, then Services::modes.
 };
 
 // A time in which commands of a capability fail although all partitions may have leaders: a program is down, or tokens expire.

@@ -12,14 +12,6 @@ Duration drain_time(const Backlog& backlog, Duration outage) {
   return from_seconds(after(backlog, outage) / (backlog.out_per_s - backlog.in_per_s));
 }
 
-Duration time_until_free_below(const DiskFill& disk, std::int64_t free_bytes) {
-  if (disk.disk_bytes <= 0) return Duration::max();
-  const std::int64_t room = disk.disk_bytes - disk.used_bytes - free_bytes;
-  if (room < 0) return Duration{0};
-  if (disk.log_bytes_per_s <= 0) return Duration::max();
-  return from_seconds(static_cast<double>(room) / disk.log_bytes_per_s);
-}
-
 // Zeebe's RateLimitThrottle sets the limit to acceptable / actual backlog x the rate of exports over the last five minutes.
 StoppedExports::StoppedExports(double records_per_s, const WriteLimitOptions& limit) {
   if (records_per_s <= 0) return;

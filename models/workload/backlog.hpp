@@ -19,16 +19,6 @@ double after(const Backlog& backlog, Duration outage);  // Records that wait at 
 // How long until they are exported, new ones included: in x T / (out - in). `Duration::max()` where it never catches up.
 Duration drain_time(const Backlog& backlog, Duration outage);
 
-// A disk on which the log is kept until it is exported and in a snapshot.
-struct DiskFill {
-  std::int64_t disk_bytes = 0;  // 0: unlimited.
-  std::int64_t used_bytes = 0;  // When the export stops.
-  double log_bytes_per_s = 0;   // Written by all replicas on this disk.
-};
-
-// How long until less than `free_bytes` is free, with nothing removed. `Duration::max()`: never; 0: already.
-Duration time_until_free_below(const DiskFill& disk, std::int64_t free_bytes);
-
 // How much log a partition writes while nothing is exported, in seconds of its load. A limit of writes slows that down, and throttling does so more and
 // more as the backlog grows.
 class StoppedExports {

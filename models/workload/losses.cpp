@@ -96,11 +96,6 @@ Loss region_lost_with_failover(const Deployment& deployment, Routing routing) {
   return loss;
 }
 
-double headroom_without_a_node(const Deployment& deployment, double demand_per_s, Routing routing) {
-  const double left = node_lost(deployment, routing).left.per_s;
-  return demand_per_s > 0 ? left / demand_per_s : unlimited;
-}
-
 CatchUp catch_up(const Deployment& deployment, const State& state, std::uint16_t broker, double demand_per_s, double missed_s, Routing routing) {
   Bottlenecks law(deployment, state);
   law.add_up();

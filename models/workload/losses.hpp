@@ -25,9 +25,6 @@ Deployment after_failover(Deployment deployment, int region);
 // The worst loss of a region for a cluster that people fail over.
 Loss region_lost_with_failover(const Deployment& deployment, Routing routing = Routing::even);
 
-// N-1: how many times the demand the cluster carries without its worst machine. Below 1 the cluster is only as available as all of its machines together.
-double headroom_without_a_node(const Deployment& deployment, double demand_per_s, Routing routing = Routing::even);
-
 struct CatchUp {
   double seconds = 0;  // Until the last of its partitions has caught up; infinite if one never does.
   Capacity meanwhile;  // Of the cluster, with what is sent to the follower beside the load.

@@ -30,12 +30,6 @@ Timeline Pipeline::timeline() const { return flow_->timeline(); }
 std::size_t Pipeline::places() const { return flow_->places(); }
 std::uint64_t Pipeline::offered() const { return flow_->offered(); }
 
-Timeline simulate(const Deployment& deployment, const PipelineOptions& options) {
-  Pipeline pipeline(deployment, options);
-  pipeline.run_until(options.edges.back());
-  return pipeline.timeline();
-}
-
 Pipeline::Flow::Flow(const Deployment& deployment, const PipelineOptions& options)
     : deployment_(deployment),
       options_(options),

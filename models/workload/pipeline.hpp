@@ -282,7 +282,4 @@ class Pipeline {
   std::unique_ptr<Flow> flow_;
 };
 
-// The whole of it: up to the last edge.
-Timeline simulate(const Deployment& deployment, const PipelineOptions& options);
-
 }  // namespace nines::workload

@@ -63,16 +63,6 @@ Duration Quantiles::at_bits(std::uint32_t bits) const {
   return Duration{low + (high - low) * (2 * static_cast<std::int64_t>(bits % per_step) + 1) / (2 * per_step)};
 }
 
-std::uint64_t stream_key(std::string_view kind, std::string_view name, std::uint64_t number) {
-  Hash hash;
-  for (const std::string_view text : {kind, name}) {
-    hash.add(text.size());
-    for (const char c : text) hash.add(static_cast<unsigned char>(c));
-  }
-  hash.add(number);
-  return hash.value();
-}
-
 namespace {
 
 // Proposals come so far apart that an append's answer is back before the window could fill: then the log is a function of time.

@@ -13,6 +13,7 @@
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
 #include "models/world/site.hpp"
+#include "models/world/stream_key.hpp"
 #include "sim/base/random.hpp"
 
 namespace nines::world {
@@ -145,8 +146,5 @@ Twins twins_of(const Options& options);
 
 // Sets GroupPlan::drift of all groups.
 void plan_drift(Plan& plan);
-
-// A stable 64-bit name of something for its random streams: content, not position.
-std::uint64_t stream_key(std::string_view kind, std::string_view name, std::uint64_t number = 0);
 
 }  // namespace nines::world

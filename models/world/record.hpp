@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "models/failure/change.hpp"
-#include "models/services/watch.hpp"
+#include "models/services/capability_outage.hpp"
 #include "sim/base/id.hpp"
 #include "sim/base/time.hpp"
 

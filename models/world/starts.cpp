@@ -211,8 +211,4 @@ double slowest_transfer_rate(const Options& options, std::size_t cluster) {
   return rate;
 }
 
-failure::Start start_after_stop(const Plan& plan, const Streams& streams, const failure::Element& element, Instant stopped, Instant back) {
-  return failure::Starting(plan.site.starts, streams, 0, 0).of(element, stopped, back, failure::Effect::planned_stop);
-}
-
 }  // namespace nines::world

@@ -17,8 +17,4 @@ failure::StartSteps slowest_start(const Options& options, std::size_t cluster);
 // Bytes a second of one snapshot between the two most distant replicas of a partition.
 double slowest_transfer_rate(const Options& options, std::size_t cluster);
 
-// The start of the brokers inside `element`, which were down from `stopped` until their processes ran again at `back`. Start::ready() and
-// Start::counts() count from `back`. failure::Timeline has already added it to each stop that it ends; this is for stops that procedures make.
-failure::Start start_after_stop(const Plan& plan, const Streams& streams, const failure::Element& element, Instant stopped, Instant back);
-
 }  // namespace nines::world

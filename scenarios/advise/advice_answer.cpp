@@ -351,8 +351,6 @@ AnswerLine backup_line(const Advice& advice) {
                                  analysis::time_said(*retention->kept_s), place)};
 }
 
-AnswerLine keep_alive_line(const Needs& needs) { return {"Keep-alive", client_plan(needs, 1).words}; }
-
 AnswerLine library_line(const Advice& advice) {
   const ClientPlan plan = client_plan(advice.needs, advice.choice.value().design.site.regions.size());
   return {"Clients", plan.words.empty() ? figures_of_choice(advice).cluster.short_clients : plan.words};

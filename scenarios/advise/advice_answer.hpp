@@ -18,7 +18,6 @@ analysis::AnswerLine disaster_line(const Advice& advice);  // Its RTO and RPO, i
 analysis::AnswerLine assumed_costs_line(const Advice& advice);
 analysis::AnswerLine platforms_line(const Advice& advice);  // Why the other platforms have other prices.
 analysis::AnswerLine backup_line(const Advice& advice);     // How often, for how long and where.
-analysis::AnswerLine keep_alive_line(const Needs& needs);   // What clients need in one region, if their defaults are too slow.
 analysis::AnswerLine library_line(const Advice& advice);    // The same for the choice, or else which clients are assumed.
 std::string with_options(const Reason& reason);             // Its words, and the options that give its design.
 std::string advice_title(const Advice& advice);

@@ -73,12 +73,3 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
 std::string sweep_text(const Needs& needs, const Offer& offer, const Choices& choices);
 
 }  // namespace nines::scenarios
-
-// Programs may call an Arrangement by its released name, Layout. The name is only made visible in `scenarios`, not declared there, so the Layout of
-// import/layout.hpp hides it in a program that includes both headers.
-namespace nines::released_names {
-using Layout = scenarios::Arrangement;
-}
-namespace nines::scenarios {
-using namespace released_names;
-}

@@ -203,8 +203,6 @@ Availability Judge::availability_of(const Evaluation& evaluation) const {
   return Availability::of(own);
 }
 
-Availability Judge::solve(const Scenario& scenario) const { return availability_of(rank(scenario)); }
-
 const Availability& Judge::availability(std::uint64_t design) {
   const std::size_t layout = choices_.layout_index(design);
   if (solutions_.contains(layout)) return solutions_.at(layout);
@@ -283,16 +281,6 @@ bool Judge::carries_often_enough(std::uint64_t design, const Aim& aim) {
   }
   missed.push_back({.design = design, .per_s = aim.per_s, .allowed = allowed});
   return false;
-}
-
-double Judge::highest_load(std::uint64_t design, Aim aim) {
-  constexpr double precise = 1.02;
-  double low = always_carried(design), high = prices_->of(design).healthy;
-  while (high > precise * std::max(1e-9, low)) {
-    aim.per_s = std::sqrt(std::max(1e-9, low) * high);
-    (may_carry(design, aim) && carries_often_enough(design, aim) ? low : high) = aim.per_s;
-  }
-  return low;
 }
 
 double Judge::promise(std::uint64_t design) {
@@ -430,10 +418,6 @@ std::optional<std::uint64_t> Judge::most_available(const Aim& aim, const Among& 
     if ((!best || availability(design).up > availability(*best).up) && meets_with_layout(design, aim)) best = design;
   }
   return best;
-}
-
-double Judge::down_with(std::uint64_t design, std::string_view mode, double times) {
-  return 1 - availability(design).up + of_layout(design).quorum_bound(choices_.cluster, mode, times) - (1 - upper_bound(design));
 }
 
 }  // namespace nines::scenarios

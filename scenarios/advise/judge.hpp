@@ -42,7 +42,6 @@ struct Aim {
   // What counts of an uptime with a wide interval. Its upper limit suits a search whose result is confirmed afterwards.
   enum class Rough : std::uint8_t { estimate, upper_limit } rough = Rough::estimate;
   bool excludes_obstacles{};  // The design must not raise an alarm, for example because a pod does not fit or it is often overloaded.
-  bool is_loose{};            // Has no effect. Programs of earlier releases may set it.
   double succeeded{};         // The share of the commands that must succeed.
   // Where Judge::must_simulate(), a layout is not simulated if the formulas estimate that a larger share of its commands fails.
   double most_estimated{1};
@@ -90,18 +89,12 @@ class Judge {
   double promise(std::uint64_t design);
   // The load that the design carries whenever all of its partitions have a leader, whichever broker leads them.
   double always_carried(std::uint64_t design);
-  // The highest load that the design carries often enough for the aim.
-  double highest_load(std::uint64_t design, Aim aim);
-  // The share of time in which the design is down if the faults of this mode are `times` as frequent. The additional time without a quorum is solved;
-  // the number of elections does not change.
-  double down_with(std::uint64_t design, std::string_view mode, double times);
 
   // The solutions so far, by layout: an index in Choices::layouts.
   const std::map<std::size_t, Availability>& solutions() const { return solutions_; }
   // Whether a design with this availability reaches the uptime of the aim, if it always carries its load.
   static bool is_enough(const Availability& available, const Aim& aim);
 
-  Availability solve(const Scenario& scenario) const;
   Scenario scenario(std::uint64_t design) const;
 
  private:

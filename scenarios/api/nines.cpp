@@ -6,6 +6,7 @@
 
 #include "analysis/stats/keys.hpp"
 #include "scenarios/advise/advise.hpp"
+#include "scenarios/api/design.hpp"
 #include "scenarios/compare/contest.hpp"
 #include "scenarios/compare/difference.hpp"
 #include "scenarios/import/from.hpp"
@@ -13,11 +14,6 @@
 #include "scenarios/schema/documents/from_document.hpp"
 
 namespace nines::api {
-
-struct Design::Parts {
-  scenarios::Source source;
-};
-
 namespace {
 
 Result<Design> design_of(const scenarios::Source::Loaded& loaded) {
@@ -42,23 +38,6 @@ scenarios::Request request_of(const Options& options) {
     case Method::automatic: break;
   }
   return request;
-}
-
-Result<void> check_outcome(const scenarios::Outcome& outcome) {
-  if (!outcome.broken.empty()) throw std::logic_error(outcome.broken.front().what);
-  if (outcome.stop != scenarios::Stop::budget) return fail({}, "the work was stopped");
-  return {};
-}
-
-Evaluation evaluation_of(const analysis::Metrics& metrics, const std::vector<analysis::Alarm>& alarms, const Design& design) {
-  Evaluation out;
-  for (const analysis::Metric& one : metrics)
-    out.figures.push_back({one.name, one.value, one.low, one.high, one.band_low, one.band_high, one.unit, one.method, std::string(key_of(one.origin)),
-                           one.binding ? std::string(analysis::key_of(one.binding->resource)) : std::string()});
-  for (const analysis::Alarm& alarm : alarms) out.alarms.push_back({std::string(key_of(alarm.kind)), alarm.cluster, alarm.text});
-  const analysis::Verdict verdict = scenarios::worst(scenarios::judge(design.parts().source.scenario().expect, metrics));
-  if (verdict != analysis::Verdict::passed) out.expectations = verdict == analysis::Verdict::failed ? Verdict::failed : Verdict::undecided;
-  return out;
 }
 
 Figure named(const std::vector<Figure>& figures, std::string_view name) {
@@ -86,6 +65,23 @@ Result<scenarios::Needs> needs_of(const Requirements& given) {
 }
 
 }  // namespace
+
+Result<void> check_outcome(const scenarios::Outcome& outcome) {
+  if (!outcome.broken.empty()) throw std::logic_error(outcome.broken.front().what);
+  if (outcome.stop != scenarios::Stop::budget) return fail({}, "the work was stopped");
+  return {};
+}
+
+Evaluation evaluation_of(const analysis::Metrics& metrics, const std::vector<analysis::Alarm>& alarms, const Design& design) {
+  Evaluation out;
+  for (const analysis::Metric& one : metrics)
+    out.figures.push_back({one.name, one.value, one.low, one.high, one.band_low, one.band_high, one.unit, one.method, std::string(key_of(one.origin)),
+                           one.binding ? std::string(analysis::key_of(one.binding->resource)) : std::string()});
+  for (const analysis::Alarm& alarm : alarms) out.alarms.push_back({std::string(key_of(alarm.kind)), alarm.cluster, alarm.text});
+  const analysis::Verdict verdict = scenarios::worst(scenarios::judge(design.parts().source.scenario().expect, metrics));
+  if (verdict != analysis::Verdict::passed) out.expectations = verdict == analysis::Verdict::failed ? Verdict::failed : Verdict::undecided;
+  return out;
+}
 
 Result<Design> open(const std::string& file_or_name) {
   auto inputs = scenarios::read_inputs(file_or_name);

@@ -46,7 +46,7 @@ ResultFile of_hdf5(const std::string& operand, analysis::RunReading run, const C
   out.side.knows_alarms = !run.provenance.build.empty();  // Versions that store their build also store their alarms.
   if (out.loaded) {
     const world::Options world = to_world(out.loaded->scenario);
-    out.side.signature() = signature_of(out.loaded->scenario, world);
+    out.side.signature = signature_of(out.loaded->scenario, world);
   }
   for (auto& cluster : run.clusters)
     if (simulated_from_the_first && !cluster.down_s.empty())

@@ -56,7 +56,7 @@ Result<bool> fill_side(Contender& one, Scenario scenario, Request request, Outco
   one.side.series = series.clusters();
   if (one.side.series.front().down_s.empty()) one.side.series.clear();
   one.side.horizon_s = series.horizon_s();
-  one.side.signature() = signature_of(evaluation.scenario(), evaluation.world());
+  one.side.signature = signature_of(evaluation.scenario(), evaluation.world());
   one.side.seed = report.provenance.seed;
   return evaluation.has_stopped_early();
 }

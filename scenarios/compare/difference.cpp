@@ -53,8 +53,7 @@ bool is_one_answer(const Side& base, const Side& head, const Metric& was, const 
 
 // Returns "; 3 of 12 fault sources in common", or nothing if all are in common.
 std::string common_words(const Side& base, const Side& head) {
-  const std::size_t all = std::max(base.signature()->sources.size(), head.signature()->sources.size()),
-                    common = common_sources(*base.signature(), *head.signature());
+  const std::size_t all = std::max(base.signature->sources.size(), head.signature->sources.size()), common = common_sources(*base.signature, *head.signature);
   if (common == all) return {};
   return common == 0 ? std::string("; under different random failures")
                      : "; " + analysis::grouped(common) + " of " + analysis::counted(all, "fault sources") + " in common";
@@ -80,13 +79,13 @@ std::optional<Difference> paired_downtime(const Side& base, const Side& head, co
   const auto *before = series_of(base, base_prefix), *after = series_of(head, head_prefix);
   if (before == nullptr || after == nullptr || base.seed != head.seed || !(base.horizon_s > 0)) return std::nullopt;
   if (std::fabs(base.horizon_s / head.horizon_s - 1) > 1e-9) return std::nullopt;
-  if (!base.signature() || !head.signature()) {
-    why_not = std::string(": the longest possible outage is not known for ") + (base.signature() ? "HEAD" : "BASE");
+  if (!base.signature || !head.signature) {
+    why_not = std::string(": the longest possible outage is not known for ") + (base.signature ? "HEAD" : "BASE");
     return std::nullopt;
   }
   const Metric *was = exact_quorum(base, base_prefix), *is = exact_quorum(head, head_prefix);
   if (was == nullptr || is == nullptr) {
-    const double longest = std::max(base.signature()->longest_s, head.signature()->longest_s);
+    const double longest = std::max(base.signature->longest_s, head.signature->longest_s);
     Difference difference = scaled(analysis::paired(before->down_s, after->down_s, longest), 1 / base.horizon_s);
     difference.method += common_words(base, head);
     return difference;
@@ -95,7 +94,7 @@ std::optional<Difference> paired_downtime(const Side& base, const Side& head, co
     why_not = std::string(": the downtime from causes other than quorum loss is not known per replication for ") + (before->beside_s.empty() ? "BASE" : "HEAD");
     return std::nullopt;
   }
-  const double longest = std::max(base.signature()->longest_beside_s, head.signature()->longest_beside_s);
+  const double longest = std::max(base.signature->longest_beside_s, head.signature->longest_beside_s);
   Difference difference = scaled(analysis::paired(before->beside_s, after->beside_s, longest), 1 / base.horizon_s);
   const double exact = *is->value + full_disks(head, head_prefix) - *was->value - full_disks(base, base_prefix);
   for (std::optional<double>* part : {&difference.value, &difference.low, &difference.high})
@@ -222,10 +221,10 @@ int worse_is(analysis::MetricName name) {
 }
 
 bool is_one_design(const Side& base, const Side& head, analysis::MetricName metric) {
-  if (!base.signature() || !head.signature() || !is_one_world(*base.signature(), *head.signature())) return false;
+  if (!base.signature || !head.signature || !is_one_world(*base.signature, *head.signature)) return false;
   const std::string_view own = metric.own();
-  if (own.starts_with("capability.")) return base.signature()->services == head.signature()->services;
-  return follows_from_the_world(own) || (follows_from_world_and_load(own) && base.signature()->load == head.signature()->load);
+  if (own.starts_with("capability.")) return base.signature->services == head.signature->services;
+  return follows_from_the_world(own) || (follows_from_world_and_load(own) && base.signature->load == head.signature->load);
 }
 
 Difference scaled(Difference difference, double factor) {
@@ -270,9 +269,8 @@ std::vector<Pair> pairs_of(const Side& base, const Side& head, const std::string
 
 std::string pairing_words(const Side& base, const Side& head) {
   std::string words = "paired: replication by replication";
-  if (!base.signature() || !head.signature() || base.seed != head.seed) return words;
-  const std::size_t before = base.signature()->sources.size(), after = head.signature()->sources.size(),
-                    common = common_sources(*base.signature(), *head.signature());
+  if (!base.signature || !head.signature || base.seed != head.seed) return words;
+  const std::size_t before = base.signature->sources.size(), after = head.signature->sources.size(), common = common_sources(*base.signature, *head.signature);
   if (common == before && common == after) return words + ", under the same random failures";
   if (common == 0) return words + ", but they share no fault source, so their random failures differ";
   return words + "; of " + analysis::counted(before, "fault sources") + " in BASE and " + analysis::grouped(after) + " in HEAD " +

@@ -24,18 +24,14 @@ struct Side {
   std::vector<analysis::Series::Cluster> series{};  // Downtime by replication; empty if it is not known.
   double horizon_s = 0;                             // The simulated time of one replication.
   std::uint64_t seed = 0;
-  std::optional<DesignSignature> storms{};  // Use signature(). The member keeps its released name.
-  const Scenario* scenario = nullptr;       // Null if only the metrics are known.
+  std::optional<DesignSignature> signature{};  // Absent if only the metrics are known.
+  const Scenario* scenario = nullptr;          // Null if only the metrics are known.
   std::vector<analysis::Alarm> alarms{};
   bool knows_alarms = true;                              // False for a result of a version that stored none.
   const Source* source = nullptr;                        // The source of `scenario`. With it, the gate finds out what each changed setting affects.
   std::vector<analysis::Expectation> stored_verdicts{};  // Those of `expect:`, for a result without a scenario.
   std::vector<double> stored_loads{};                    // The same for the load of each cluster, in commands a second.
   bool is_evaluated = true;                              // False: it has no metrics. See gate_of_same_model().
-
-  // Absent if only the metrics are known.
-  const std::optional<DesignSignature>& signature() const { return storms; }
-  std::optional<DesignSignature>& signature() { return storms; }
 };
 
 }  // namespace nines::scenarios

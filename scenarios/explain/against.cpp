@@ -133,12 +133,6 @@ void add_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {
 
 }  // namespace
 
-std::optional<double> minutes_without_quorum(const Scenario& scenario, std::size_t cluster) {
-  const Evaluation evaluation = Evaluator().evaluate(scenario);
-  if (evaluation.method() == Request::Method::simulate) return std::nullopt;
-  return evaluation.quorum_bound(cluster) * minutes_a_year;
-}
-
 std::vector<Departure> departures_of(const Scenario& scenario) {
   Variants variants(Evaluator().evaluate(scenario), {});
   return departures_of(variants);

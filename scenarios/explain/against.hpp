@@ -21,9 +21,6 @@ struct Departure {
   std::optional<double> minutes_a_year;
 };
 
-// The minutes per year in which some partition of the cluster has no quorum. Absent if there is no closed form.
-std::optional<double> minutes_without_quorum(const Scenario& scenario, std::size_t cluster);
-
 // All differences, cluster by cluster, not sorted by importance.
 std::vector<Departure> departures_of(const Scenario& scenario);
 

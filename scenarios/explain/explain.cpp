@@ -131,8 +131,7 @@ Explained with_outcome(analysis::Book book, const Variants& variants) {
   return {.book = std::move(book), .stop = outcome.stop, .broken = std::move(outcome.broken), .under_way = {}};
 }
 
-Explained explanation(Variants& variants, const Improve& improve, const Protect& protect, const Catalogs* catalogs = nullptr,
-                      const std::optional<repair::Repair>& repaired = {}) {
+Explained explanation(Variants& variants, const Catalogs& catalogs, const std::optional<repair::Repair>& repaired) {
   const Evaluation& evaluation = variants.base();
   const Scenario& scenario = evaluation.scenario();
   const world::Options& world = evaluation.world();
@@ -158,8 +157,8 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
       report.metrics, [](const analysis::Metric& metric) { return is_withheld(metric) && is_called(metric, analysis::named::downtime); });
   const bool needs_repair = is_unstable || lacks_downtime;
   std::vector<std::vector<Improvement>> improvements;
-  for (std::size_t c = 0; improve && c < clusters; ++c) {
-    if (!needs_repair) improvements.push_back(improve(c));
+  for (std::size_t c = 0; c < clusters; ++c) {
+    if (!needs_repair) improvements.push_back(improvements_of(variants, c, catalogs));
     book.sheets.emplace_back(improvements_sheet(needs_repair ? std::vector<Improvement>{} : improvements.back())).key += sheet_suffix(world, c);
   }
   for (std::size_t c = 0; c < improvements.size(); ++c) {
@@ -169,25 +168,17 @@ Explained explanation(Variants& variants, const Improve& improve, const Protect&
     if (!pairs.empty()) book.sheets.emplace_back(ranking_sheet(pairs)).key += sheet_suffix(world, c);
   }
   std::vector<std::optional<Protection>> protections;
-  for (std::size_t c = 0; protect && !lacks_downtime && c < clusters; ++c)
-    if (const auto& found = protections.emplace_back(protect(c)))
+  for (std::size_t c = 0; !lacks_downtime && c < clusters; ++c)
+    if (const auto& found = protections.emplace_back(protection_of(variants, c)))
       book.sheets.emplace_back(protection_sheet(*found, report.subject.clusters[c].site)).key += sheet_suffix(world, c);
   // After a stop, an empty list does not mean that nothing helps.
   while (!improvements.empty() && improvements.back().empty() && (evaluation.stop() != Stop::budget || !variants.outcome().is_whole()))
     improvements.pop_back();
-  const std::optional<Improvement> remedy = catalogs != nullptr && !needs_repair && !repaired ? remedy_of(variants, *catalogs) : std::nullopt;
+  const std::optional<Improvement> remedy = !needs_repair && !repaired ? remedy_of(variants, catalogs) : std::nullopt;
   if (remedy) book.sheets.push_back(remedy_sheet(*remedy));
   if (repaired) book.sheets.push_back(repair_sheet(repaired->change));
   book.answer = explained(evaluation, improvements, protections, remedy, repaired);
   return with_outcome(std::move(book), variants);
-}
-
-Request request_like(const Question& question) { return {.jobs = question.jobs, .max_time = question.max_time, .interrupted = question.interrupted}; }
-
-// A question for explain() need not say how many replications it wants.
-Evaluation evaluated(Question question) {
-  question.replications = std::max(question.replications, static_cast<std::uint64_t>(question.scenario->simulation.replications));
-  return Evaluator().evaluate(std::move(question), Request::Method::automatic);
 }
 
 }  // namespace
@@ -195,9 +186,7 @@ Evaluation evaluated(Question question) {
 Explained explain(const Source& source, const Evaluation& evaluation, const Request& request) {
   Variants variants(evaluation, request, source);
   const std::optional<repair::Repair> repaired = repair::repair_of(source, variants, request);
-  return explanation(
-      variants, [&](std::size_t cluster) { return improvements_of(variants, cluster, source.catalogs()); },
-      [&](std::size_t cluster) { return protection_of(variants, cluster); }, &source.catalogs(), repaired);
+  return explanation(variants, source.catalogs(), repaired);
 }
 
 Explained against_reference(const Evaluation& evaluation, const Request& request) {
@@ -207,12 +196,5 @@ Explained against_reference(const Evaluation& evaluation, const Request& request
   if (book.sheets.empty()) book.headline.emplace_back("The design follows the reference architecture.");
   return with_outcome(std::move(book), variants);
 }
-
-Explained explain(const Question& question, const Improve& improve, const Protect& protect) {
-  Variants variants(evaluated(question), request_like(question));
-  return explanation(variants, improve, protect);
-}
-
-analysis::Book against_reference(const Question& question) { return against_reference(evaluated(question), request_like(question)).book; }
 
 }  // namespace nines::scenarios

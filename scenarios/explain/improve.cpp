@@ -110,8 +110,6 @@ std::vector<Improvement> improvements_of(const Scenario& scenario, std::size_t c
   return improvements_of(variants, cluster, catalogs);
 }
 
-std::optional<double> price_a_month(const Scenario& scenario) { return Evaluator().evaluate(scenario).price(); }
-
 std::string as_written(const Setting& setting) { return setting.path + ": " + setting.value; }
 
 }  // namespace nines::scenarios

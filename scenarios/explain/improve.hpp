@@ -36,9 +36,6 @@ using Reread = std::function<Result<Scenario>(const std::vector<Setting>&)>;
 // little capacity for the load, or that the product's release does not support.
 std::vector<Improvement> improvements_of(const Scenario& scenario, std::size_t cluster, const Catalogs& catalogs, const Reread& reread);
 
-// The monthly price in the bill's currency. Absent if the scenario cannot be priced.
-std::optional<double> price_a_month(const Scenario& scenario);
-
 // The setting as a line of the scenario's file: "cluster.spread: zone".
 std::string as_written(const Setting& setting);
 

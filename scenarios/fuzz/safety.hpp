@@ -61,8 +61,6 @@ class Safety {
   void acknowledged(raft::Member member, raft::Term term, raft::Index index);
   // Reports that a replica was leader of a term between two looks.
   void led(raft::Term term, raft::Member member);
-  // Reports that a fault has destroyed or truncated the disk. The replica may then lose entries without a violation.
-  void disk_was_lost(raft::Member member) { seen_[member].known = false; }
   // Reports that a new member with an empty disk takes this number. The votes and entries of the old one still count for what it took part in.
   void replaced(raft::Member member);
 

@@ -47,7 +47,6 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS scenarios/package
 file(STRINGS ${PROJECT_SOURCE_DIR}/scenarios/package/headers.txt headers REGEX "^[^#]")
 foreach(header ${headers})
   cmake_path(GET header PARENT_PATH folder)
-  string(REPLACE "scenarios/package/released/" "" folder ${folder})
   install(FILES ${header} DESTINATION include/nines/${folder} COMPONENT dev)
 endforeach()
 
@@ -97,7 +96,7 @@ set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS
     "libboost-dev, libeigen3-dev, libhdf5-dev, libspdlog-dev, libfmt-dev, libyaml-cpp-dev, libpugixml-dev, nlohmann-json3-dev, libexpected-dev")
 set(CPACK_COMPONENT_DEV_DESCRIPTION
-"The simulated world with failure sources of one's own, the estimators and
-solvers, and the reader of scenarios, for find_package(nines). This package
-holds headers, static libraries and CMake files.")
+"Evaluates, compares and advises designs, and simulates them with failure
+sources of one's own, for find_package(nines). This package holds headers,
+static libraries and CMake files.")
 include(CPack)

@@ -73,28 +73,13 @@ function(nines_fast_first program)
   endforeach()
 endfunction()
 
-# Offers the library of a folder to other projects: it is installed, and find_package(nines) finds it. The folder released/
-# contains headers of earlier releases that nines itself no longer needs, at the paths by which programs include them.
-function(nines_export name folder)
+# Offers a library to other projects: it is installed, and find_package(nines) finds it.
+function(nines_export name)
   add_library(nines::${name} ALIAS ${name})
-  set_property(GLOBAL APPEND PROPERTY NINES_EXPORTED ${name})
   target_include_directories(${name} INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<INSTALL_INTERFACE:include/nines>)
-  set(released ${PROJECT_SOURCE_DIR}/scenarios/package/released)
-  if(EXISTS ${released}/${folder})
-    target_include_directories(${name} INTERFACE $<BUILD_INTERFACE:${released}>)
-  endif()
   target_compile_features(${name} INTERFACE cxx_std_20)
   if(NINES_INSTALL)
     install(TARGETS ${name} EXPORT nines ARCHIVE DESTINATION lib/nines COMPONENT dev)
-  endif()
-endfunction()
-
-# Other projects get `library` with `target`, although nines itself does not need it there.
-function(nines_link_for_users target library)
-  if(PROJECT_IS_TOP_LEVEL)
-    target_link_libraries(${target} INTERFACE $<INSTALL_INTERFACE:nines::${library}>)
-  else()
-    target_link_libraries(${target} INTERFACE ${library})
   endif()
 endfunction()
 
@@ -102,7 +87,7 @@ endfunction()
 function(nines_library folder)
   string(REPLACE "/" "_" name ${folder})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
-  list(FILTER sources EXCLUDE REGEX "/(main|mpi_crew|exact/chain)\\.cpp$")   # These files belong to other targets.
+  list(FILTER sources EXCLUDE REGEX "/(main|mpi_crew)\\.cpp$")   # These files belong to other targets.
   list(REMOVE_ITEM sources ${nines_unavailable_sources})
   if(sources)
     add_library(${name} STATIC)
@@ -112,5 +97,5 @@ function(nines_library folder)
     add_library(${name} INTERFACE)
     target_link_libraries(${name} INTERFACE ${ARGN})
   endif()
-  nines_export(${name} ${folder})
+  nines_export(${name})
 endfunction()

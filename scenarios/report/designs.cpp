@@ -99,33 +99,6 @@ void mark_beaten(Designs& designs) {
   }
 }
 
-void keep_most_relevant(std::vector<std::optional<analysis::SweepRow>>& points) {
-  std::vector<analysis::Aims> aims;
-  std::vector<std::size_t> included;
-  for (std::size_t i = 0; i < points.size(); ++i) {
-    if (!points[i]) continue;
-    aims.push_back(aims_of(points[i]->metrics));
-    included.push_back(i);
-  }
-  const std::vector<bool> kept = sample_for_page(aims, {analysis::pareto_frontier(aims), std::vector<bool>(aims.size(), true)});
-  for (std::size_t i = 0; i < included.size(); ++i)
-    if (!kept[i]) points[included[i]].reset();
-}
-
-Designs designs_of(const Space& space, const std::string& name, const std::string& question, std::vector<std::optional<analysis::SweepRow>> points) {
-  SIM_CHECK(points.size() == space.points(), "the result has a row for every point of the sweep");
-  analysis::SweepStream stream;
-  stream.provenance.scenario = name;
-  stream.points = points.size();
-  stream.each = [&](const analysis::SweepStream::Receiver& to) {
-    for (std::uint64_t point = 0; point < points.size(); ++point)
-      if (points[point]) to(point, analysis::SweepRow(*points[point]));
-  };
-  Designs designs = sweep_designs(space, stream, std::nullopt);
-  designs.question = question;
-  return designs;
-}
-
 std::optional<Designs> compared_designs(const std::string& json) {
   using Json = nlohmann::json;
   const Json result = Json::parse(json, nullptr, false);

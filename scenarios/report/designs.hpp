@@ -78,12 +78,6 @@ struct Designs {
 // A page shows no more.
 inline constexpr std::uint64_t most_designs = 1000;
 
-// Removes rows until at most `most_designs` are left: the frontier, and a sample of the others that is evenly spread over their costs.
-void keep_most_relevant(std::vector<std::optional<analysis::SweepRow>>& points);
-
-// `points` are the rows of the sweep's result.
-Designs designs_of(const Space& space, const std::string& name, const std::string& question, std::vector<std::optional<analysis::SweepRow>> points);
-
 // The result that `nines compare -o x.json` wrote. Nothing if the text is something else.
 std::optional<Designs> compared_designs(const std::string& json);
 

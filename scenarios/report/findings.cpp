@@ -87,23 +87,4 @@ void show_stored(analysis::Report stored, const Evaluation& evaluation, Findings
   findings.report = std::move(stored);
 }
 
-Answer quick_answer(const Question& question) {
-  const Evaluation evaluation = Evaluator().evaluate(question, Request::Method::automatic);
-  Answer found;
-  found.report = evaluation.report();
-  found.stop = evaluation.stop();
-  found.broken = evaluation.broken();
-  return found;
-}
-
-Findings findings_of(const Question& question, const std::function<analysis::Report()>& answer, const Improve& improve, const Protect& protect,
-                     const std::optional<Incident>& given) {
-  auto incident = play_meanwhile(*question.scenario, given, question.jobs, question.interrupted);
-  Findings found = with_bill(Evaluator().evaluate(question, Request::Method::automatic));
-  found.report = answer();
-  found.causes = explain(question, improve, protect).book;
-  found.incident = incident.get();
-  return found;
-}
-
 }  // namespace nines::scenarios

@@ -1,7 +1,6 @@
 // Everything that the page shows of one scenario: its answer, the causes of its downtime, its bill, and an incident under load.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -30,14 +29,6 @@ struct Findings {
   std::string version_note{};              // For a result of another version: says whose figures the page shows.
   std::shared_ptr<const Source> source{};  // Of the scenario, if it is known.
 };
-
-// Calls `answer`, which returns the report on this question, and finds the rest. Without `incident`, shown_incident() chooses
-// one.
-Findings findings_of(const Question& question, const std::function<analysis::Report()>& answer, const Improve& improve, const Protect& protect,
-                     const std::optional<Incident>& incident = std::nullopt);
-
-// The answer by the exact method, or by a simulation if that method cannot express the scenario.
-Answer quick_answer(const Question& question);
 
 // The incident that the page shows: the scenario's first, or the loss of a zone. Absent if it has more commands than can be simulated in a second.
 std::optional<Incident> shown_incident(const Scenario& scenario);

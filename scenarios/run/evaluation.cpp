@@ -19,7 +19,6 @@
 #include "models/world/slowdown.hpp"
 #include "scenarios/run/earlier_work.hpp"
 #include "scenarios/run/effort.hpp"
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/source/catalog_files.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"

@@ -177,12 +177,4 @@ std::vector<Causes> causes_of(const Question& question, const SolvedWorld& solve
   return all;
 }
 
-void put_causes(const Question& question, const Structure& /*structure*/, const GapLives& lives, Metrics& metrics) {
-  SolvedWorld solved;
-  solved.keep_gaps(lives);
-  for (const Causes& causes : causes_of(question, solved))
-    for (const Metric& metric : causes.metrics) add_metric(metric, metrics);
-  for (const Metric& metric : durability_of(question.world)) add_metric(metric, metrics);
-}
-
 }  // namespace nines::scenarios

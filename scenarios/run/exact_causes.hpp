@@ -21,7 +21,4 @@ analysis::Attribution causes_of(const Question& question, const analysis::Model&
 // Replaces the downtime.share.MODE that a simulation counted by those of causes_of(). Changes nothing if the exact model cannot express the world.
 void replace_shares(const Question& question, const GapLives& lives, analysis::Metrics& metrics);
 
-// Adds these metrics for each cluster: downtime.share.MODE, uptime.promise, budget.exhausted_month, budget.exhausted_year and data_loss.per_year.
-void put_causes(const Question& question, const Structure& structure, const GapLives& lives, analysis::Metrics& metrics);
-
 }  // namespace nines::scenarios

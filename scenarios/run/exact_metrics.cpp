@@ -432,10 +432,4 @@ void put_availability(const world::Options& world, const Structure& structure, c
   }
 }
 
-void put_rest(const Scenario& scenario, const world::Options& world, const LoadAnswer& load, analysis::Report& report) {
-  load.put_into(report.metrics);
-  conclude_report(scenario, world, CostAnswer(scenario), report);
-  report.warnings.push_back(assumed_of(world));
-}
-
 }  // namespace nines::scenarios

@@ -75,7 +75,4 @@ std::vector<analysis::PartitionGaps> partition_gaps(const Gaps& gaps);
 void put_availability(const world::Options& world, const Structure& structure, const std::vector<analysis::QuorumAnswer>& solved, const Gaps& gaps,
                       const analysis::Draws& draws, analysis::Report& report);
 
-// Adds the metrics of load and costs, the verdicts on the `expect:` lines, and the assumptions of the method.
-void put_rest(const Scenario& scenario, const world::Options& world, const LoadAnswer& load, analysis::Report& report);
-
 }  // namespace nines::scenarios

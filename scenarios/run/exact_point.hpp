@@ -1,4 +1,4 @@
-// Answers the points of a sweep with the exact method, in any order and on any thread. Unlike exact_answer(), it measures gaps only once for all
+// Answers the points of a sweep with the exact method, in any order and on any thread. It measures gaps only once for all
 // points of a kind: points whose worlds differ only in how often faults occur and how long they last. A point takes milliseconds, and each new kind
 // takes seconds.
 #pragma once
@@ -28,7 +28,7 @@ class ExactPoints {
   ~ExactPoints();
 
   // Can be called on several threads at once. The answer depends only on the point, the base and the seed. `world` must be to_world(scenario). The
-  // report lacks the elapsed time and the provenance that only the caller knows. Fails like exact_answer(); a broken invariant is thrown as an
+  // report lacks the elapsed time and the provenance that only the caller knows. Fails if the method refuses the point; a broken invariant is thrown as an
   // exception.
   Result<analysis::Report> operator()(const Scenario& scenario, const world::Options& world) const;
 

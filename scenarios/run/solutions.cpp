@@ -25,12 +25,6 @@ void add_solved_full_disks(const analysis::Gap& solved, analysis::Estimate& exce
 
 }  // namespace
 
-bool add_restoring(const world::Options& options, const world::BackupRestore& restore, analysis::QuorumAnswer& quorum) {
-  const auto model = analysis::model_of(options);
-  if (model) quorum = analysis::QuorumSolver(*model, restore.cluster).solve(analysis::laws_of(*model));
-  return model.has_value();
-}
-
 std::optional<Solutions> Solutions::of(const world::Options& options) {
   const auto model = analysis::model_of(options);
   if (!model || analysis::needs_simulated_disks(options)) return std::nullopt;

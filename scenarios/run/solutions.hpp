@@ -20,9 +20,6 @@ class EpisodeEstimates;
 
 namespace nines::scenarios {
 
-// Replaces `quorum` by the solution of the complete design, which includes its restores. Returns false if analysis::model_of() refuses the design.
-bool add_restoring(const world::Options& options, const world::BackupRestore& restore, analysis::QuorumAnswer& quorum);
-
 class Solutions {
  public:
   // Absent if the exact model cannot express the scenario, or if repairs that wait for people are its only approximation. The whole answer then comes from the simulation.

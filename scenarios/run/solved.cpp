@@ -9,7 +9,6 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/exact_answer.hpp"
 
 namespace nines::scenarios {
 namespace {

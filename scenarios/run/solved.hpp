@@ -13,6 +13,9 @@
 
 namespace nines::scenarios {
 
+// Gaps are measured until their sampling error is below this share of every cluster's downtime. Question::relative_error overrides it.
+inline constexpr double gaps_relative_error = 0.01;
+
 struct SolvedWorld {
   analysis::Report report;       // The figures on availability, their warnings and self-checks, and why the sampling stopped.
   analysis::Metrics durability;  // Lost data and recovery times.

@@ -15,12 +15,14 @@
 #include "scenarios/run/exact_metrics.hpp"
 #include "scenarios/run/gap_lives.hpp"
 #include "scenarios/run/kind_metrics.hpp"
-#include "scenarios/run/rare_answer.hpp"
 #include "scenarios/run/solutions.hpp"
 #include "scenarios/run/solved.hpp"
 
 namespace nines::scenarios {
 namespace {
+
+// The relative error with which each cluster's share of time without a quorum is estimated. Question::relative_error overrides it.
+constexpr double rare_relative_error = 0.02;
 
 using analysis::Metric;
 using analysis::RareEstimate;

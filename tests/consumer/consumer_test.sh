@@ -18,7 +18,6 @@ mv "$scratch/first" "$scratch/moved"
 ! grep -rlF -e "$NINES_SOURCE_DIR" -e "$NINES_BINARY_DIR" -e "$scratch/first" "$scratch/moved/lib/cmake" "$scratch/moved/include" ||
   fail "installed files name folders of the build"
 grep -rqF libhdf5 "$scratch/moved/lib/cmake" && fail "installed files name a library of this machine"
-[ ! -e "$scratch/moved/include/nines/scenarios/cli" ] || fail "the command line is no part of the library"
 
 set -- "$NINES_SOURCE_DIR"/tests/released/*/surface.txt
 release=$(dirname "$1")
@@ -33,6 +32,7 @@ while read -r target; do
   grep -rqE "add_library\($target( |\$)" "$scratch/moved/lib/cmake" || fail "the documented CMake target $target is not installed"
 done <"$scratch/targets"
 (cd "$scratch/moved/include/nines" && find . -name '*.hpp' | cut -c3- | sort) >"$scratch/installed"
+[ "$(wc -l <"$scratch/installed")" -le 35 ] || fail "more than 35 headers are installed"
 
 # Builds a copy of a consumer's folder, so that no header can come from the source tree.
 if command -v ccache >/dev/null 2>&1; then
@@ -56,44 +56,25 @@ build() {
 mkdir "$scratch/today"
 cp "$NINES_SOURCE_DIR/tests/consumer/CMakeLists.txt" "$NINES_SOURCE_DIR/tests/consumer/main.cpp" "$scratch/today"
 cp "$NINES_SOURCE_DIR/tests/consumer/figures.cpp" "$scratch/today"
-# Less than everything, each by its own target; and every installed header, in one program.
-cat >"$scratch/today/world.cpp" <<'CPP'
-#include "models/world/simulate.hpp"
-int main() { return nines::world::simulate(nines::world::Options{}, 1, 0).outages.empty() ? 0 : 1; }
-CPP
-cat >"$scratch/today/analysis.cpp" <<'CPP'
-#include "analysis/exact/quorum.hpp"
-#include "analysis/stats/text.hpp"
-int main() { return nines::analysis::shortest(0.5) == "0.5" ? 0 : 1; }
-CPP
-cat >"$scratch/today/chain.cpp" <<'CPP'
-#include "analysis/exact/chain.hpp"
-int main() {
-  nines::analysis::Chain chain(2);
-  chain.add(0, 1, 1);
-  chain.add(1, 0, 3);
-  return chain.stationary()[1] == 0.25 ? 0 : 1;
-}
-CPP
-cat >"$scratch/today/results.cpp" <<'CPP'
-#include "analysis/export/run_reading.hpp"
-int main(int, char** argv) { return nines::analysis::is_hdf5(argv[0]) ? 1 : 0; }
+# The Raft core by its own target, all installed headers in one file, and the example programs of the last release.
+cat >"$scratch/today/raft.cpp" <<'CPP'
+#include "models/raft/core.hpp"
+int main() { return nines::raft::Log().last_index() == 0 ? 0 : 1; }
 CPP
 sed 's/.*/#include "&"/' "$scratch/installed" >"$scratch/today/headers.cpp"
 cat >>"$scratch/today/CMakeLists.txt" <<'CMAKE'
 add_executable(figures figures.cpp)
 target_link_libraries(figures PRIVATE nines::api)
-add_executable(world world.cpp)
-target_link_libraries(world PRIVATE nines::world)
-add_executable(analysis analysis.cpp)
-target_link_libraries(analysis PRIVATE nines::analysis)
-add_executable(chain chain.cpp)
-target_link_libraries(chain PRIVATE nines::analysis_exact)
-add_executable(results results.cpp)
-target_link_libraries(results PRIVATE nines::run)
+add_executable(raft raft.cpp)
+target_link_libraries(raft PRIVATE nines::models_raft)
 add_library(headers OBJECT headers.cpp)
-target_link_libraries(headers PRIVATE nines::run nines::analysis)
+target_link_libraries(headers PRIVATE nines::run nines::analysis nines::world)
 CMAKE
+for example in "$release"/consumer/*.cpp; do
+  name=released_$(basename "$example" .cpp)
+  cp "$example" "$scratch/today/$name.cpp"
+  printf 'add_executable(%s %s.cpp)\ntarget_link_libraries(%s PRIVATE nines::api)\n' "$name" "$name" "$name" >>"$scratch/today/CMakeLists.txt"
+done
 build "$scratch/today" "the consumer"
 ! grep -qE -e '-Werror|-Wconversion|-ffp-contract|-fsanitize' "$scratch/today/build/compile_commands.json" || fail "options of our build reach the consumer"
 # A program of at most 20 lines that includes only nines.hpp prints the figures of the command line.
@@ -101,17 +82,9 @@ build "$scratch/today" "the consumer"
 "$scratch/today/build/figures" >"$scratch/log" 2>&1 || fail "running the example of nines.hpp"
 "$NINES_BINARY_DIR/nines" run camunda-three-zones --method exact --format csv | awk -F, '{ printf "%s %.6g \n", $1, $2 }' >"$scratch/figures"
 [ "$(grep -cFf "$scratch/figures" "$scratch/log")" = 4 ] || fail "the example prints other figures than nines run"
-"$scratch/today/build/world" >"$scratch/log" 2>&1 || fail "a world of nothing has outages"
-"$scratch/today/build/analysis" >"$scratch/log" 2>&1 || fail "a number is not printed as it is"
-"$scratch/today/build/results" >"$scratch/log" 2>&1 || fail "the export does not work through nines::run"
-"$scratch/today/build/chain" >"$scratch/log" 2>&1 || fail "a Markov chain of two states has another stationary law"
-# The example programs of the release need a build of their own only if today's differ from them.
-for file in CMakeLists.txt main.cpp figures.cpp; do
-  ! cmp -s "$release/consumer/$file" "$NINES_SOURCE_DIR/tests/consumer/$file" || continue
-  cp -r "$release/consumer" "$scratch/released"
-  printf 'add_executable(figures figures.cpp)\ntarget_link_libraries(figures PRIVATE nines::api)\n' >>"$scratch/released/CMakeLists.txt"
-  build "$scratch/released" "the example programs of the release"
-  break
+"$scratch/today/build/raft" >"$scratch/log" 2>&1 || fail "a new Raft log has entries"
+for example in "$release"/consumer/*.cpp; do
+  "$scratch/today/build/released_$(basename "$example" .cpp)" >"$scratch/log" 2>&1 || fail "running $example"
 done
 
 # A project may ask for any version up to the installed one. The consumers above ask for 0.1.

@@ -3,15 +3,9 @@
 #include <cmath>
 #include <cstdint>
 #include <cstdio>
-#include <memory>
-#include <string>
 #include <utility>
 
-#include "analysis/stats/metric.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/answer.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/api/simulate.hpp"
 
 using namespace std::chrono_literals;
 
@@ -52,50 +46,26 @@ static_assert(nines::failure::FailureSource<Sprinklers>);
 int main() {
   using namespace nines;
 
-  // A scenario as `nines run camunda-three-zones --set ...` reads it; any YAML text does.
-  const auto catalogs = scenarios::read_catalogs(scenarios::embedded_files("catalog"));
-  const auto file = scenarios::library_file("camunda-three-zones");
-  if (!catalogs || !file) return 1;
-  const auto scenario = scenarios::read_scenario(file->text, file->name, *catalogs, {{"catalogs.faults", "none"}});
-  if (!scenario) {
-    std::fputs(scenarios::render(scenario.error(), file->text).c_str(), stderr);
-    return 3;
-  }
+  // A scenario as `nines run camunda-three-zones --set catalogs.faults=none` reads it. value() throws if there is an error.
+  const api::Design design = api::open("camunda-three-zones").value().with({{"catalogs.faults", "none"}}).value();
 
-  // The world of the scenario, in which floods have a name.
-  world::Options options = scenarios::to_world(*scenario);
-  failure::Mode mode;
-  mode.name = "sprinklers";
-  mode.scope = failure::Scope::zone;
-  mode.up_time = Law::fixed(fortnight - flooded);
-  mode.duration = Law::fixed(flooded);
-  mode.recorded = true;  // It happens when our source says so.
-  mode.source = "the building's maintenance plan";
-  options.modes.push_back(mode);
-  const auto number = static_cast<std::uint16_t>(options.modes.size() - 1);
-  options.horizon = 10 * fortnight;
-  const auto plan = std::make_shared<const world::Plan>(options);
-  const failure::Site& site = plan->site;
-  const std::pair<std::uint32_t, std::uint32_t> zones{failure::find_element(site, {"us-east-1/a"}).element.a,
-                                                      failure::find_element(site, {"us-east-1/b"}).element.a};
+  // The plan of its simulation, in which floods have a name.
+  failure::Mode floods;
+  floods.name = "sprinklers";
+  floods.scope = failure::Scope::zone;
+  floods.up_time = Law::fixed(fortnight - flooded);
+  floods.duration = Law::fixed(flooded);
+  floods.source = "the building's maintenance plan";
+  const api::Plan plan = api::plan(design, {.modes = {floods}, .horizon = 10 * fortnight}).value();
+  const std::uint16_t mode = plan.mode("sprinklers").value();
+  const std::pair zones{plan.element({"us-east-1/a"}).value().a, plan.element({"us-east-1/b"}).value().a};
 
   // One replication by hand.
-  const world::Record record = world::simulate(plan, 1, 0, Sprinklers(Streams(1, 0), zones, number));
+  const world::Record record = world::simulate(plan, 1, 0, Sprinklers(Streams(1, 0), zones, mode));
   std::printf("faults %llu, losses of a quorum %zu\n", static_cast<unsigned long long>(record.faults), record.quorum_losses.size());
 
-  // A hundred of them on all threads, summed up as `nines run` does.
-  scenarios::Question question;
-  question.scenario = &*scenario;
-  question.world = options;
-  question.provenance.seed = 1;
-  question.replications = 100;
-  question.jobs = 2;
-  question.simulate = [&](const world::Options&, std::uint64_t seed, std::uint64_t replication) {
-    return world::simulate(plan, seed, replication, Sprinklers(Streams(seed, replication), zones, number));
-  };
-  const scenarios::Answer answer = scenarios::answer(question);
-  for (const analysis::Metric& metric : answer.report.metrics)
-    if (metric.name == "uptime.all" || metric.name == "quorum_loss.fraction")
-      std::printf("%s %.6f\n", metric.name.c_str(), metric.value.value_or(NAN));
-  return answer.broken.empty() ? 0 : 1;
+  // A hundred of them on two threads, summed up as `nines run` does.
+  const auto sprinklers = [&](std::uint64_t seed, std::uint64_t replication) { return Sprinklers(Streams(seed, replication), zones, mode); };
+  const api::Evaluation answer = api::evaluate(plan, {.seed = 1, .count = 100, .source = sprinklers}, {.jobs = 2}).value();
+  for (const char* name : {"uptime.all", "quorum_loss.fraction"}) std::printf("%s %.6f\n", name, answer.figure(name).value.value_or(NAN));
 }

@@ -120,7 +120,7 @@ const std::vector<Ban>& bans() {
                R"re(|((starts_with|r?find)\(|[=!]= )"(zeebe|camunda|etcd|kafka|redpanda|nats|rabbitmq|consul|tikv|cockroach))re"),
        "reads a rule from a profile's name: add a key to the section 'product' of the profiles",
        {"scenarios/catalog/reader/older_profiles.cpp"}},
-      {all_layers, Look::code, pattern(R"(\busing\s+namespace\s+(?!std::chrono_literals|std::string_view_literals|std::literals|released_names;))"),
+      {all_layers, Look::code, pattern(R"(\busing\s+namespace\s+(?!std::chrono_literals|std::string_view_literals|std::literals))"),
        "using namespace"},
       {all_layers, Look::code, pattern(R"(\bstd::views\b|\bstd::ranges::views\b|\bsource_location\b)"), "clang-tidy 14 cannot read this"},
       {all_layers, Look::text, pattern(R"(\b(TODO|FIXME|XXX)\b)"), "an unfinished thought"},

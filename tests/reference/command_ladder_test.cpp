@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "models/workload/pipeline.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::workload {
 namespace command_ladder_test {

@@ -7,8 +7,8 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/chain.hpp"
-#include "analysis/exact/count.hpp"
+#include "tests/support/textbook/chain.hpp"
+#include "tests/support/textbook/count.hpp"
 #include "analysis/exact/structure.hpp"
 
 namespace nines::reference {

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/chain.hpp"
+#include "tests/support/textbook/chain.hpp"
 #include "analysis/exact/structure.hpp"
 
 namespace nines::reference {

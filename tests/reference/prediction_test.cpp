@@ -158,21 +158,21 @@ TEST(Prediction, EtcdsThousandClientsWaitAsLongAsOneClientAndTheRateSay) {
   const std::vector<ClosedLoopRow> rows = {{1, 583, 1.6e-3}, {1000, 44'341, 0}};
   const ClosedLoopFit fit = fit_closed_loop(rows, {});
   EXPECT_NEAR(fit.loop(1000).mean_s, 22e-3, 2.2e-3);
-  EXPECT_NEAR(fit.knee(), 71, 1);
+  EXPECT_NEAR(fit.unloaded_s / fit.each_s, 71, 1);
 }
 
 // etcd's leader takes so much CPU for a put and so much for a batch: the three rows without distance lie on one line in 1 / batch within a quarter.
 TEST(Prediction, EtcdsLeaderPaysForBatches) {
-  std::vector<double> batch, cpu;
+  std::vector<double> flushes, cpu;
   for (const Measured& row : etcd_rows()) {
     if (row.members != 3 || row.files != "disk" || row.rtt_s > 0) continue;
-    batch.push_back(1 / row.flushes_per_put);
+    flushes.push_back(row.flushes_per_put);
     cpu.push_back(row.leader_cpu_s);
   }
-  ASSERT_EQ(batch.size(), 3U);
-  const analysis::BatchCost cost = analysis::fit_batch_cost(batch, cpu);
-  for (std::size_t i = 0; i < cpu.size(); ++i) EXPECT_NEAR(cost.each_s + cost.batch_s / batch[i], cpu[i], 0.25 * cpu[i]);
-  EXPECT_GT(cost.batch_s, 3 * cost.each_s);
+  ASSERT_EQ(flushes.size(), 3U);
+  const analysis::Line cost = analysis::fit_line(flushes, cpu);
+  for (std::size_t i = 0; i < cpu.size(); ++i) EXPECT_NEAR(cost.at(flushes[i]), cpu[i], 0.25 * cpu[i]);
+  EXPECT_GT(cost.slope, 3 * cost.at_zero);  // A batch costs more than three entries.
 }
 
 TEST(Prediction, ZeebesCpuAtARateBetweenIsWithinTenPerCent) {

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/count.hpp"
+#include "tests/support/textbook/count.hpp"
 #include "analysis/rare/rare.hpp"
 #include "models/failure/timeline.hpp"
 #include "tests/reference/trial.hpp"

@@ -20,7 +20,6 @@
 #include "models/world/simulate.hpp"
 #include "scenarios/run/conclusion.hpp"
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/figures/parts.hpp"
 #include "scenarios/run/solved.hpp"
 #include "scenarios/run/translate/translate.hpp"

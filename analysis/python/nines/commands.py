@@ -147,14 +147,12 @@ def _answer(kind: type[Kind], command: str, scenarios: Sequence[Scenario], optio
         advised = folder / "advice.yaml"
         if kind is Advice and options["write"] is None:
             options["write"] = advised  # The program would write it into the current folder.
-        # If the program can write the JSON to a file too, it prints the text that a terminal shows. Otherwise it prints the JSON.
-        prints_text = process.writes_several_files()
         enforced = command == "run" and "observed" not in options and options.get("enforce") is not False and not options.get("no_enforce")
         has_gates = enforced or options.get("gate") or options.get("policy")
-        endings = [".json", *_KEPT[command], *([".xml"] if has_gates else [])] if prints_text else []
+        endings = [".json", *_KEPT[command], *([".xml"] if has_gates else [])]
         files = [*asked, *([hdf5] if hdf5 and not own_hdf5 else []), *(folder / f"out{ending}" for ending in endings)]
-        words = arguments.options({**options, "out": files}) + ([] if prints_text else ["--format=json"])
-        with (folder / "stdin").open("w+b") as stdin, (folder / ("stdout" if prints_text else "out.json")).open("wb") as stdout:
+        words = arguments.options({**options, "out": files})
+        with (folder / "stdin").open("w+b") as stdin, (folder / "stdout").open("wb") as stdout:
             line = ProgressLine(command, False if options.get("quiet") else progress)
             ended = process.call([command, *_operands(command, scenarios, folder, stdin), *words], stdin, stdout, line)
         messages = ended.messages.replace(f"{folder}/", "")

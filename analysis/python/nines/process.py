@@ -7,7 +7,6 @@ import selectors
 import shutil
 import struct
 import subprocess
-import tempfile
 import termios
 import tty
 from collections.abc import Iterator
@@ -32,12 +31,6 @@ def find_program() -> str:
         return os.path.abspath(found)
     raise ProgramError("the program nines was not found: put it on the PATH, name it in the variable NINES, "
                        "or install the wheel that analysis/python/wheel.sh builds")
-
-
-def writes_several_files() -> bool:
-    """Whether the program accepts -o more than once. Older releases end with 2 (usage) before they find that the scenario is empty."""
-    with tempfile.TemporaryFile() as nothing:
-        return call(["run", "-", "--out=/dev/null/a.h5", "--out=/dev/null/a.json"], nothing, nothing, ProgressLine("run", False)).exit_code != 2
 
 
 def call(words: list[str], stdin: IO[bytes], stdout: IO[bytes], line: ProgressLine) -> Ended:

@@ -63,7 +63,6 @@ class Partition {
 
   raft::Member leader() const { return leader_; }
   MemberSet in_sync() const { return in_sync_; }
-  MemberSet eligible() const { return eligible_; }
   bool is_readable() const { return is_readable_; }  // Every consumer gets new records.
   std::uint16_t cause() const { return cause_; }
   const Ledger& ledger() const { return ledger_; }

@@ -53,8 +53,6 @@ int machines_of(const Design& design) {
   return design.brokers + machines_beside_brokers(design.installation.get());
 }
 
-bool fills_zones_evenly(const Design& design) { return missing_brokers(design.site, design.brokers) == 0; }
-
 bool is_simpler(const Choices& choices, std::uint64_t one, std::uint64_t other) {
   const Arrangement& own = choices.layout_of(one);
   const Arrangement& rival = choices.layout_of(other);

@@ -12,7 +12,6 @@ namespace nines::scenarios {
 inline constexpr double price_of_simplicity = 0.03;  // How much more a simpler design may cost.
 
 int machines_of(const Design& design);  // Without those of a standby.
-bool fills_zones_evenly(const Design& design);
 
 // Only designs with the same location and the same number of replicas are compared.
 bool is_simpler(const Choices& choices, std::uint64_t one, std::uint64_t other);

@@ -167,11 +167,9 @@ std::vector<std::string> Catalogs::price_names() const {
   return names;
 }
 
-Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files) {
-  return read_catalogs_with(files, [](const SourceFile& file) { return parse_yaml(file.text, file.name); });
-}
+Result<Node> parse_catalog(const SourceFile& file) { return parse_yaml(file.text, file.name); }
 
-Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&)) {
+Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&)) {
   Catalogs catalogs;
   Context context;
   for (const auto& file : files)

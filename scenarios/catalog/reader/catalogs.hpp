@@ -181,10 +181,10 @@ struct Catalogs {
   const ServiceCatalog* services_of(std::string_view profile) const;  // By the profile's own name, not an alias; null if there are none.
 };
 
-// Reads the files of a catalogue folder. The key `kind` of a YAML file says what it holds. On failure, the result holds the errors of all files.
-Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files);
-// The same with another function in place of parse_yaml().
 struct Node;
-Result<Catalogs> read_catalogs_with(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&));
+Result<Node> parse_catalog(const SourceFile& file);
+
+// Reads the files of a catalogue folder. The key `kind` of a YAML file says what it holds. On failure, the result holds the errors of all files.
+Result<Catalogs> read_catalogs(const std::vector<SourceFile>& files, Result<Node> (*parse)(const SourceFile&) = parse_catalog);
 
 }  // namespace nines::scenarios

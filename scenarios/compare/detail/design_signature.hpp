@@ -34,8 +34,4 @@ DesignSignature signature_of(const Scenario& scenario, const world::Options& wor
 bool is_one_world(const DesignSignature& a, const DesignSignature& b);
 std::size_t common_sources(const DesignSignature& a, const DesignSignature& b);
 
-// The names in earlier releases.
-using Storms = DesignSignature;
-inline Storms storms_of(const Scenario& scenario, const world::Options& world) { return signature_of(scenario, world); }
-
 }  // namespace nines::scenarios

@@ -110,18 +110,4 @@ void set_by_path(Node& values, std::string_view path, const Node& value) {
   *at = value;
 }
 
-Result<bool> read_releases(const Node& document, const SourceFile& source, std::vector<Release>& releases, AliasBudget* aliases) {
-  std::vector<Recipe> recipes;
-  Repository repository({&source, 1});
-  if (aliases != nullptr) repository.share(*aliases);
-  Configurations configurations({&document, 1}, repository);
-  auto is_known = read_recipes(document, repository, configurations, recipes);
-  for (Recipe& recipe : recipes) {
-    auto release = release_of(std::move(recipe), repository, configurations);
-    if (!release) return fail(std::move(release.error()));
-    releases.push_back(std::move(*release));
-  }
-  return is_known;
-}
-
 }  // namespace nines::scenarios

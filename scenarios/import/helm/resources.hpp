@@ -32,10 +32,6 @@ struct Release {
   std::optional<StoreName> cluster{};      // The Kubernetes cluster, if the tool chooses one.
 };
 
-// Appends the releases of one YAML document. Returns false if the document is none of these resources. `file` has the text of the document, because
-// some resources hold their values as a text inside the YAML. It reads no other file.
-Result<bool> read_releases(const Node& document, const SourceFile& source, std::vector<Release>& releases, AliasBudget* aliases = nullptr);
-
 // Parses a text that a YAML value holds. The places of the result are those in the file.
 Result<Node> read_inner(const Node& text, const SourceFile& file, AliasBudget* aliases = nullptr);
 

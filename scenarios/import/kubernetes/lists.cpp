@@ -206,20 +206,4 @@ Result<BrokerPod> broker_pod(const Node& pod, const Node* container, std::option
                    .place = pod.place};
 }
 
-Result<Lists> sorted_lists(const std::vector<Node>& roots) {
-  auto lists = sorted_resources(roots);
-  if (!lists) return lists;
-  MadeNodes made;
-  const auto programs = programs_of(*lists, made);
-  if (!programs) return fail(programs.error());
-  for (const SeenProgram& program : *programs)
-    for (const Node* item : program.runs.is_zeebe() ? program.pods : std::vector<const Node*>()) {
-      auto pod = broker_pod(*item, program.container);
-      if (!pod) return fail(std::move(pod.error()));
-      lists->brokers.push_back(std::move(*pod));
-    }
-  if (lists->nodes.empty() || lists->brokers.empty()) return fail(Place{}, "the lists must contain nodes and Zeebe pods");
-  return lists;
-}
-
 }  // namespace nines::scenarios

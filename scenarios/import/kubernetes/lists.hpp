@@ -43,8 +43,6 @@ struct Lists {
 
 // Of several manifests of one resource, the last one counts. It leaves `brokers` empty.
 Result<Lists> sorted_resources(const std::vector<Node>& roots);
-// The same with the running pods of Zeebe in `brokers`. It fails if there are none, or no nodes.
-Result<Lists> sorted_lists(const std::vector<Node>& roots);
 
 // It fails if the name of the pod does not end in an ordinal, unless the caller gives one.
 Result<BrokerPod> broker_pod(const Node& pod, const Node* container, std::optional<int> ordinal = {});

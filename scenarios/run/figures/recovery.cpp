@@ -408,12 +408,4 @@ LostDataMetrics lost_data_metrics(const std::string& prefix, const world::Option
   return {.rate = loss_rate_metric(prefix, world, cluster, *loss), .work = lost_work_metric(prefix, world, cluster, *loss)};
 }
 
-std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster) {
-  return lost_data_metrics(prefix, world, cluster).rate;
-}
-
-std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster) {
-  return lost_data_metrics(prefix, world, cluster).work;
-}
-
 }  // namespace nines::scenarios

@@ -208,10 +208,6 @@ analysis::Subject::Cluster subject_of(const Cluster& written, const world::Optio
   return described_cluster(written, world, index, disasters_of(world, index));
 }
 
-analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index) {
-  return with_layout(subject_of(scenario.clusters[index], world, index), scenario, world, index);
-}
-
 analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, std::span<const analysis::Disasters> known) {
   analysis::Subject subject;
   if (const auto price = costs.words()) {

@@ -11,8 +11,6 @@
 namespace nines::scenarios {
 
 analysis::Subject::Cluster subject_of(const Cluster& written, const world::Options& world, std::size_t index);
-// The same, and what its survival of a zone depends on: the layout of its brokers, and its secondary storage.
-analysis::Subject::Cluster subject_with_layout(const Scenario& scenario, const world::Options& world, std::size_t index);
 // `known` has the worst_disasters() of each cluster. If it is empty, they are calculated.
 analysis::Subject subject_of(const Scenario& scenario, const world::Options& world, const CostAnswer& costs, std::span<const analysis::Disasters> known = {});
 

@@ -38,7 +38,7 @@ Result<Node> unpack_catalog(const SourceFile& file) {
 }  // namespace
 
 const Catalogs& embedded_catalogs() {
-  static const Result<Catalogs> catalogs = read_catalogs_with(embedded_files("catalog"), unpack_catalog);
+  static const Result<Catalogs> catalogs = read_catalogs(embedded_files("catalog"), unpack_catalog);
   if (!catalogs) throw std::logic_error("the built-in catalogues are invalid: " + render(catalogs.error(), ""));
   return *catalogs;
 }

@@ -156,10 +156,4 @@ Result<IncidentLog> read_log(std::string_view saved, const std::string& file, co
   return log;
 }
 
-Result<std::vector<IncidentRecord>> read_incidents(std::string_view text, const std::string& file, const IncidentColumns& columns, SettingStyle style) {
-  auto log = read_log(text, file, columns, style);
-  if (!log) return fail(std::move(log.error()));
-  return std::move(log->records);
-}
-
 }  // namespace nines::scenarios

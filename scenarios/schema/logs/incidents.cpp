@@ -302,23 +302,6 @@ class Times {
 
 }  // namespace
 
-bool read_iso_time(std::string_view text, Duration& out) {
-  Civil civil;
-  const auto part = [&](int& value, std::size_t digits) {
-    const auto number = take_number(text, digits, digits);
-    value = number.value_or(0);
-    return number.has_value();
-  };
-  if (!part(civil.year, 4) || !take(text, '-') || !part(civil.month, 2) || !take(text, '-') || !part(civil.day, 2)) return false;
-  if (!text.empty()) {
-    if (!take(text, 'T') && !take(text, ' ')) return false;
-    if (!part(civil.hour, 2) || !take(text, ':') || !part(civil.minute, 2)) return false;
-    if (take(text, ':') && (!part(civil.second, 2) || !take_decimals(text, civil.ns))) return false;
-    take(text, 'Z');
-  }
-  return text.empty() && to_time(civil, out);
-}
-
 bool is_time_format(std::string_view format) {
   std::string seen;
   for (std::size_t i = 0; i < format.size(); ++i) {

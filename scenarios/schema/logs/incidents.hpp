@@ -55,15 +55,9 @@ struct IncidentRecord {
   bool lacks_time_of_day = false;  // The log gives only its day and its length.
 };
 
-// Reads a table, a list of incidents in JSON or a range query of Prometheus. Returns the records that match `where`, in the order of the file. Errors
-// name the file and the line.
-Result<std::vector<IncidentRecord>> read_incidents(std::string_view text, const std::string& file, const IncidentColumns& columns, SettingStyle style);
 // The same for a table that is already read. It must have the columns under the names that `columns` gives.
 Result<std::vector<IncidentRecord>> incidents_of(const CsvTable& table, const IncidentColumns& columns, SettingStyle style = SettingStyle::key);
 
-// Reads a time such as "2005-06-21T10:54:00Z" as time since 1970. A blank may replace the T. The time of day and the seconds are optional, and
-// seconds may have decimals. Returns false if the text is not such a time.
-bool read_iso_time(std::string_view text, Duration& out);
 // Reads a time by a format like strptime's, with %Y %y %m %d %H %M %S. Every other character must occur in the text as it is.
 bool read_time(std::string_view text, std::string_view format, Duration& out);
 // Whether read_time() can use this format: it needs year, month and day, and each field may occur only once.

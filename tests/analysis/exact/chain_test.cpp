@@ -1,10 +1,10 @@
-#include "analysis/exact/chain.hpp"
+#include "tests/support/textbook/chain.hpp"
 
 #include <cmath>
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/count.hpp"
+#include "tests/support/textbook/count.hpp"
 #include "sim/base/random.hpp"
 
 namespace nines::analysis {

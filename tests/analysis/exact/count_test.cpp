@@ -1,4 +1,4 @@
-#include "analysis/exact/count.hpp"
+#include "tests/support/textbook/count.hpp"
 
 #include <cmath>
 

@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/chain.hpp"
+#include "tests/support/textbook/chain.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "analysis/exact/worlds.hpp"
 #include "models/failure/timeline.hpp"

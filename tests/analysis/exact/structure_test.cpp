@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "analysis/exact/count.hpp"
+#include "tests/support/textbook/count.hpp"
 #include "sim/base/random.hpp"
 
 namespace nines::analysis {

@@ -31,15 +31,6 @@ TEST(Calibrate, TwoPointsSayNothingAboutNoise) {
   EXPECT_TRUE(std::isinf(predict(line, 3).high));
 }
 
-TEST(Calibrate, ABatchsCostIsToldFromThatOfItsEntries) {
-  const std::vector<double> batch = {1, 2.2, 12};
-  std::vector<double> cpu;
-  for (const double entries : batch) cpu.push_back(65e-6 + 400e-6 / entries);
-  const BatchCost cost = fit_batch_cost(batch, cpu);
-  EXPECT_NEAR(cost.each_s, 65e-6, 1e-12);
-  EXPECT_NEAR(cost.batch_s, 400e-6, 1e-12);
-}
-
 // What the product itself predicts for a known system is found again.
 TEST(Calibrate, AClosedLoopIsFoundAgainFromItsOwnRows) {
   ClosedLoopFit known;
@@ -64,7 +55,7 @@ TEST(Calibrate, TwoRowsGiveTheBottleneckAlone) {
   const ClosedLoopFit fit = fit_closed_loop(rows, {});
   EXPECT_EQ(fit.batch_s, 0);
   EXPECT_NEAR(fit.each_s, 1 / 2000.0, 0.01 / 2000);
-  EXPECT_NEAR(fit.knee(), 20, 0.2);
+  EXPECT_NEAR(fit.unloaded_s / fit.each_s, 20, 0.2);
 }
 
 TEST(Calibrate, CpuAgainstRateBecomesAServiceThatTakesAsMuch) {

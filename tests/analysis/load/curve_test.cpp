@@ -6,6 +6,7 @@
 #include "models/workload/capacity.hpp"
 #include "models/workload/pipeline.hpp"
 #include "tests/models/workload/deployments.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::analysis {
 namespace curve_test {

@@ -5,11 +5,12 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/load/closed_network.hpp"
+#include "tests/support/textbook/closed_network.hpp"
 #include "analysis/load/order_statistic.hpp"
 #include "analysis/load/queue.hpp"
 #include "models/workload/capacity.hpp"
 #include "tests/models/workload/deployments.hpp"
+#include "tests/support/textbook/queues.hpp"
 
 namespace nines::analysis {
 namespace latency_test {
@@ -68,8 +69,9 @@ TEST(Latency, GrowsWithTheLoadAndHasNoEndAtCapacity) {
     machine.cores = 4;
     machine.flush = Law::lognormal(1ms, 0.5);
   }
-  const std::vector<double> shares = {0.1, 0.5, 0.8, 0.95, 1};
-  const std::vector<Latency> curve = latency_curve(d, healthy(d), shares);
+  const double most = workload::capacity(d, healthy(d)).per_s;
+  std::vector<Latency> curve;
+  for (const double share : {0.1, 0.5, 0.8, 0.95, 1.0}) curve.push_back(latency_at(d, healthy(d), share * most));
   for (std::size_t i = 0; i + 1 < curve.size(); ++i) {
     EXPECT_LT(curve[i].mean_s, curve[i + 1].mean_s);
     EXPECT_LT(curve[i].p50_s, curve[i].p90_s);

@@ -7,6 +7,7 @@
 #include "analysis/load/queue.hpp"
 #include "models/workload/capacity.hpp"
 #include "tests/models/workload/deployments.hpp"
+#include "tests/support/textbook/queues.hpp"
 
 namespace nines::analysis {
 namespace operating_point_test {

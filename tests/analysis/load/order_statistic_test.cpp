@@ -8,6 +8,7 @@
 
 #include "models/topology/delay.hpp"
 #include "sim/base/random.hpp"
+#include "tests/models/topology/link_law.hpp"
 
 namespace nines::analysis {
 namespace order_statistic_test {

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/support/textbook/queues.hpp"
+
 namespace nines::analysis {
 namespace queue_test {
 

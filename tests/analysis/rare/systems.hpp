@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "analysis/exact/count.hpp"
+#include "tests/support/textbook/count.hpp"
 #include "analysis/rare/rare.hpp"
 #include "tests/support/worlds.hpp"
 

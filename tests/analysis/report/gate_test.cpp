@@ -28,6 +28,8 @@ Report report_of(Verdict second) {
   return report;
 }
 
+std::vector<Gate> gates_of(const Report& report) { return verdict_gates({}, report.expectations, Enforced::expectations, {}); }
+
 std::string told(const Report& report) { return github(gates_of(report), report.provenance, headline(report)); }
 
 TEST(Gate, TellsWhatPassedFailedAndStayedUndecided) {

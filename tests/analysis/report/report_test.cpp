@@ -89,7 +89,7 @@ Report few() {
 TEST(Report, ShowsAnOrdinaryAnswer) {
   Report report = ordinary();
   report.wall_s = 2.31;
-  expect_golden(table(report, Color::off), "ordinary.txt");
+  expect_golden(figures(report, Color::off), "ordinary.txt");
   expect_golden(json(report), "ordinary.json");
   expect_golden(csv(report), "ordinary.csv");
   expect_golden(markdown(report), "ordinary.md");
@@ -97,7 +97,7 @@ TEST(Report, ShowsAnOrdinaryAnswer) {
 
 TEST(Report, ShowsBoundsWhereNothingWasSeen) {
   const Report report = quiet(1000);
-  expect_golden(table(report, Color::off), "quiet.txt");
+  expect_golden(figures(report, Color::off), "quiet.txt");
   expect_golden(json(report), "quiet.json");
   expect_golden(csv(report), "quiet.csv");
   expect_golden(markdown(report), "quiet.md");
@@ -105,7 +105,7 @@ TEST(Report, ShowsBoundsWhereNothingWasSeen) {
 
 TEST(Report, ShowsUpperBoundsWhereLittleWasSeen) {
   const Report report = few();
-  expect_golden(table(report, Color::off), "few.txt");
+  expect_golden(figures(report, Color::off), "few.txt");
   expect_golden(markdown(report), "few.md");
 }
 
@@ -113,7 +113,7 @@ TEST(Report, ShowsUpperBoundsWhereLittleWasSeen) {
 TEST(Report, NoOutputCallsASilentWorldPerfect) {
   for (const int years : {0, 1, 10, 100000}) {
     const Report report = quiet(years);
-    for (const std::string& text : {table(report, Color::off), table(report, Color::on), json(report), csv(report), markdown(report)}) {
+    for (const std::string& text : {figures(report, Color::off), figures(report, Color::on), json(report), csv(report), markdown(report)}) {
       for (const char* lie : {"100 %", "100.0", "inf", "nan"}) {
         EXPECT_EQ(text.find(lie), std::string::npos) << years << " years: '" << lie << "' in\n" << text;
       }
@@ -122,24 +122,24 @@ TEST(Report, NoOutputCallsASilentWorldPerfect) {
     EXPECT_NE(csv(report).find("\nuptime.all,,0.99"), std::string::npos);  // No value, a lower limit, no upper one.
     EXPECT_NE(json(report).find("\"uptime.all\": {\n      \"value\": null,\n      \"low\": 0.99"), std::string::npos);
     EXPECT_NE(json(report).find("\"nines\": {\n      \"value\": null,\n      \"low\": "), std::string::npos);
-    EXPECT_NE(table(report, Color::off).find("nines (95 % bound: no outage seen)"), std::string::npos);
+    EXPECT_NE(figures(report, Color::off).find("nines (95 % bound: no outage seen)"), std::string::npos);
     EXPECT_NE(markdown(report).find("nines (95 % bound: no outage seen)"), std::string::npos);
   }
 }
 
 TEST(Report, OfNothingSimulatedSaysSo) {
-  EXPECT_NE(table(quiet(0), Color::off).find("no result yet"), std::string::npos);
+  EXPECT_NE(figures(quiet(0), Color::off).find("no result yet"), std::string::npos);
   EXPECT_NE(json(quiet(0)).find("\"metrics\": {}"), std::string::npos);
 }
 
 TEST(Report, ColoursOnlyWhenTold) {
   const Report report = ordinary();
-  EXPECT_EQ(table(report, Color::off).find('\033'), std::string::npos);
-  std::string coloured = table(report, Color::on);
+  EXPECT_EQ(figures(report, Color::off).find('\033'), std::string::npos);
+  std::string coloured = figures(report, Color::on);
   EXPECT_NE(coloured.find("\033[31mnot met"), std::string::npos);
   for (std::size_t at = coloured.find('\033'); at != std::string::npos; at = coloured.find('\033'))
     coloured.erase(at, coloured.find('m', at) - at + 1);
-  EXPECT_EQ(coloured, table(report, Color::off));  // Colour changes no column.
+  EXPECT_EQ(coloured, figures(report, Color::off));  // Colour changes no column.
 }
 
 TEST(Report, WallTimeIsForPeopleOnly) {
@@ -147,14 +147,14 @@ TEST(Report, WallTimeIsForPeopleOnly) {
   const std::string programs = json(report) + csv(report) + markdown(report);
   report.wall_s = 123.4;
   EXPECT_EQ(json(report) + csv(report) + markdown(report), programs);
-  EXPECT_NE(table(report, Color::off).find("in 2.1 min"), std::string::npos);
+  EXPECT_NE(figures(report, Color::off).find("in 2.1 min"), std::string::npos);
 }
 
 TEST(Report, ExactValuesSayExact) {
   Report report;
   report.metrics = {{.name = "uptime.all", .value = 0.99995, .low = {}, .high = {}, .unit = "1", .method = "convolution", .exact = true},
                     {.name = "cost.month", .value = 1234.5, .low = {}, .high = {}, .unit = "USD", .method = "catalogue", .exact = true}};
-  const std::string text = table(report, Color::off);
+  const std::string text = figures(report, Color::off);
   EXPECT_NE(text.find("99.9950 % (exact)"), std::string::npos) << text;
   EXPECT_NE(text.find("exact"), text.rfind("exact")) << text;
   EXPECT_NE(markdown(report).find("| exact | catalogue |"), std::string::npos) << markdown(report);
@@ -173,7 +173,7 @@ Report banded(Report report) {
 // Two kinds of not knowing stand side by side, and what tells them apart stands where they do.
 TEST(Report, ShowsTheCatalogsRangesBesideTheInterval) {
   const Report report = banded(ordinary());
-  expect_golden(table(report, Color::off), "banded.txt");
+  expect_golden(figures(report, Color::off), "banded.txt");
   expect_golden(markdown(report), "banded.md");
   EXPECT_NE(csv(report).find(",0.9991,0.999998\n"), std::string::npos) << csv(report);
   EXPECT_NE(json(report).find("\"band_low\": 0.9991,\n      \"band_high\": 0.999998"), std::string::npos) << json(report);
@@ -181,7 +181,7 @@ TEST(Report, ShowsTheCatalogsRangesBesideTheInterval) {
 
 TEST(Report, SaysNothingOfRangesThatNobodyFollowed) {
   const Report report = ordinary();
-  EXPECT_EQ(table(report, Color::off).find("catalogue's"), std::string::npos);
+  EXPECT_EQ(figures(report, Color::off).find("catalogue's"), std::string::npos);
   EXPECT_EQ(markdown(report).find("catalogue's"), std::string::npos);
   EXPECT_NE(csv(report).find(",,\n"), std::string::npos);
   EXPECT_NE(json(report).find("\"band_low\": null"), std::string::npos);
@@ -196,10 +196,10 @@ TEST(Report, BandsOfASilentWorldAreNotPerfectEither) {
     if (metric.name == "uptime.any") metric.band_low = 0.9, metric.band_high = std::numeric_limits<double>::quiet_NaN();
     if (metric.name == "nines") metric.band_high = infinite;
   }
-  for (const std::string& text : {table(report, Color::off), json(report), csv(report), markdown(report)}) {
+  for (const std::string& text : {figures(report, Color::off), json(report), csv(report), markdown(report)}) {
     for (const char* lie : {"100 %", "100.0", "inf", "nan"}) EXPECT_EQ(text.find(lie), std::string::npos) << "'" << lie << "' in\n" << text;
   }
-  EXPECT_NE(table(report, Color::off).find("(95 % bound; catalogue's ranges: 99.910 to 99.99980 %)"), std::string::npos) << table(report, Color::off);
+  EXPECT_NE(figures(report, Color::off).find("(95 % bound; catalogue's ranges: 99.910 to 99.99980 %)"), std::string::npos) << figures(report, Color::off);
 }
 
 // A scenario's names are its author's; none of them may steer a terminal, break a table or stop the writer.
@@ -207,7 +207,7 @@ TEST(Report, HostileNamesStayNames) {
   Report report = quiet(10);
   report.provenance.scenario = "a\033[31m|b\xff\n# c";
   report.metrics[0].method = "x, \"y\" | z\n";
-  EXPECT_EQ(table(report, Color::off).find('\033'), std::string::npos);
+  EXPECT_EQ(figures(report, Color::off).find('\033'), std::string::npos);
   EXPECT_EQ(markdown(report).find("\n# c"), std::string::npos);
   EXPECT_NE(markdown(report).find("x, \"y\" \\| z"), std::string::npos);
   EXPECT_NE(csv(report).find("\"x, \"\"y\"\" | z \""), std::string::npos);
@@ -216,11 +216,11 @@ TEST(Report, HostileNamesStayNames) {
 
 TEST(Report, AssumptionsAreCountedInWords) {
   Report report = quiet(1);
-  EXPECT_EQ(table(report, Color::off).find("assumption"), std::string::npos);
+  EXPECT_EQ(figures(report, Color::off).find("assumption"), std::string::npos);
   report.provenance.assumptions = 1;
-  EXPECT_NE(table(report, Color::off).find("1 input is an assumption"), std::string::npos);
+  EXPECT_NE(figures(report, Color::off).find("1 input is an assumption"), std::string::npos);
   report.provenance.assumptions = 0;
-  EXPECT_NE(table(report, Color::off).find("Every input has a source."), std::string::npos);
+  EXPECT_NE(figures(report, Color::off).find("Every input has a source."), std::string::npos);
 }
 
 TEST(Format, AvailabilityNeverRoundsToAHundredPercent) {
@@ -256,11 +256,6 @@ TEST(Format, BothLimitsShareAUnitWhereTheyCan) {
   EXPECT_EQ(cells(mean).range, "2.9 to 3.3 s");
   const Metric wide{.name = "failover.mean", .value = 3.1, .low = 0.9, .high = 130, .unit = "s", .method = ""};
   EXPECT_EQ(cells(wide).range, "900 ms to 2.2 min");
-}
-
-TEST(Format, AColumnHasTheWholeMethod) {
-  EXPECT_EQ(short_method("gamma interval (Fay-Feuer), 1,204 outages"), "gamma interval (Fay-Feuer), 1,204 outages");
-  EXPECT_EQ(short_method("as you like"), "as you like");
 }
 
 TEST(Format, ClustersPrefixIsNoPartOfAMetricsName) {

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "models/broker/spread.hpp"
+#include "tests/models/broker/primaries.hpp"
 
 namespace nines::broker {
 namespace automatic_placement_test {

@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/models/broker/primaries.hpp"
+
 namespace nines::broker {
 namespace placement_test {
 

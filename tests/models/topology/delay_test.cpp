@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/random.hpp"
+#include "tests/models/topology/link_law.hpp"
 
 namespace nines::topology {
 namespace delay_test {
@@ -14,13 +15,13 @@ namespace delay_test {
 TEST(Delay, ALinkWithoutJitterAlwaysTakesItsMinimum) {
   const LinkLaw law{.minimum = 250us, .maximum = 250us};
   for (const double u : {0x1.0p-54, 0.5, 1 - 0x1.0p-53}) EXPECT_EQ(sample_delay(law, u), 250us);
-  EXPECT_EQ(least_delay(law), greatest_delay(law));
+  EXPECT_EQ(law.minimum, greatest_delay(law));
 }
 
 TEST(Delay, EverySampleLiesBetweenTheLeastAndTheGreatest) {
   const LinkLaw law = link_law(500us, 1500us, 0.6, 5ms);
   for (const double u : {0x1.0p-54, 1e-9, 0.01, 0.5, 0.99, 1 - 1e-9, 1 - 0x1.0p-53}) {
-    EXPECT_GE(sample_delay(law, u), least_delay(law)) << u;
+    EXPECT_GE(sample_delay(law, u), law.minimum) << u;
     EXPECT_LE(sample_delay(law, u), greatest_delay(law)) << u;
   }
   EXPECT_EQ(greatest_delay(law), 5ms);
@@ -54,7 +55,7 @@ TEST(Delay, TheMeanIsThatOfItsSamples) {
 
 TEST(Delay, APercentileNotAboveTheMedianMeansNoJitter) {
   const LinkLaw law = link_law(1ms, 1ms, 0.6, 5ms);
-  EXPECT_EQ(least_delay(law), 1ms);
+  EXPECT_EQ(law.minimum, 1ms);
   EXPECT_EQ(greatest_delay(law), 1ms);
 }
 

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/models/workload/loads.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::workload {
 namespace backlog_test {
@@ -13,15 +14,6 @@ TEST(BacklogTest, DrainsAtWhatIsLeftOfTheRate) {
   EXPECT_EQ(drain_time({800, 1000}, 10min), 40min);
   EXPECT_EQ(drain_time({800, 800}, 10min), Duration::max());
   EXPECT_EQ(drain_time({800, 800}, 0min), 0min);
-}
-
-TEST(BacklogTest, ADiskFillsUpToAWatermark) {
-  // 32 GiB, 10 GiB used, 2 MiB a second: 20 GiB until 2 GiB are left.
-  const DiskFill disk{32LL << 30, 10LL << 30, 2.0 * (1 << 20)};
-  EXPECT_EQ(time_until_free_below(disk, 2LL << 30), 10240s);
-  EXPECT_EQ(time_until_free_below(disk, 1LL << 30), 10752s);
-  EXPECT_EQ(time_until_free_below(disk, 23LL << 30), 0s);
-  EXPECT_EQ(time_until_free_below({0, 0, 1e9}, 2LL << 30), Duration::max());
 }
 
 TEST(BacklogTest, OnlyWholeSegmentsAreRemoved) {
@@ -84,8 +76,7 @@ TEST(BacklogTest, AFullDiskRejectsWhenTheClosedFormSays) {
   o.log.snapshot_every = 5s;
   o.log.segment_bytes = 16 << 20;
   for (Machine& machine : d.machines) machine.disk_bytes = (2LL << 30) + 300'000'000;
-  const Duration full = time_until_free_below({d.machines[0].disk_bytes, 0, 1e7}, o.log.free_for_commands);
-  EXPECT_EQ(full, 30s);
+  // The 300 MB above the watermark last for 30 s.
   const Timeline t = simulate(d, o);
   const auto rejected = [&](std::size_t i) { return t.intervals[i].counts.rejected[static_cast<std::size_t>(Rejected::disk_full)]; };
   EXPECT_EQ(rejected(28), 0u);

@@ -268,7 +268,7 @@ TEST(Losses, TheWorstZoneIsFound) {
 TEST(Losses, HeadroomIsWhatIsLeftWithoutTheWorstNode) {
   Deployment d = ring(3, 3, 3);
   d.service.leader_s = 1e-3;
-  EXPECT_NEAR(headroom_without_a_node(d, 1000), 1.5, 1e-9);  // Two leaders on one of the others: 3 x 500.
+  EXPECT_NEAR(node_lost(d, Routing::even).left.per_s, 1500, 1e-6);  // Two leaders on one of the others: 3 x 500.
 }
 
 TEST(Losses, AFollowerCatchesUpWithWhatItsWindowHasLeft) {

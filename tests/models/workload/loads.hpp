@@ -7,6 +7,7 @@
 
 #include "models/workload/pipeline.hpp"
 #include "sim/base/random.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::workload {
 

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/models/workload/loads.hpp"
+#include "tests/support/requests.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::workload {

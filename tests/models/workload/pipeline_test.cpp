@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/models/workload/loads.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::workload {
 namespace pipeline_test {

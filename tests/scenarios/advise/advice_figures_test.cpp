@@ -14,10 +14,10 @@
 #include "scenarios/advise/advice.hpp"
 #include "scenarios/advise/judge.hpp"
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/figures/withheld.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/support/exact_answer.hpp"
 
 namespace nines::scenarios::advice_test {
 

@@ -330,8 +330,8 @@ TEST(Capabilities, AreNamedIfTheyDisappear) {
 // With equal brokers and equal failures, the two sides were taken for one answer, whatever their components.
 TEST(Capabilities, DifferInOneWorldIfTheComponentsDo) {
   Side base = with_capabilities(50, 0.9998, 0.999), head = with_capabilities(50, 0.9995, 0.999);
-  base.signature() = DesignSignature{.world = "one world", .services = "three nodes"};
-  head.signature() = DesignSignature{.world = "one world", .services = "one node"};
+  base.signature = DesignSignature{.world = "one world", .services = "three nodes"};
+  head.signature = DesignSignature{.world = "one world", .services = "one node"};
   base.series = head.series = {{"cluster", {60.0}, {}}};
   EXPECT_THAT(failures(base, head), ElementsAre("capability.*.uptime"));
 }

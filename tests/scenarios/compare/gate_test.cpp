@@ -50,7 +50,7 @@ Scenario edited(const std::string& from, const std::string& to) {
 // 200 replications of one year with about half an hour of downtime in each. `more` is added to the downtime of each, in seconds.
 Side side(const std::string& name, double more = 0) {
   Side out{.name = name, .operand = name + ".yaml", .metrics = {}, .series = {{"cluster", {}, {}}}, .horizon_s = 31'557'600, .seed = 1};
-  out.signature() = DesignSignature{.longest_s = 3600};
+  out.signature = DesignSignature{.longest_s = 3600};
   for (int r = 0; r < 200; ++r) out.series[0].down_s.push_back(1800 + 100 * (r % 7) + (more > 0 ? more + r % 3 : 0));
   const double minutes = 35 + more / 60;
   out.metrics = {about("uptime.all", 1 - minutes / 525'960, 1 - 1.3 * minutes / 525'960, 1 - 0.7 * minutes / 525'960, "1"),
@@ -102,19 +102,19 @@ TEST(Gating, MetricsThatRestateTheDowntimeGetOneVerdict) {
 TEST(Gating, PairsOnlyWhereItIsKnownHowLongAnOutageCanLast) {
   Side base = side("base"), head = side("head", 120);
   EXPECT_NE(of(gate(base, head, {}), "downtime").because.find("worse: "), std::string::npos);
-  head.signature().reset();
+  head.signature.reset();
   const analysis::Gate apart = of(gate(base, head, {}), "downtime");
   EXPECT_NE(apart.because.find("not distinguishable"), std::string::npos) << apart.because;
   EXPECT_NE(apart.because.find("unpaired: the longest possible outage is not known for HEAD"), std::string::npos) << apart.because;
-  head.signature() = DesignSignature{.longest_s = 12 * 3600};
+  head.signature = DesignSignature{.longest_s = 12 * 3600};
   EXPECT_NE(of(gate(base, head, {}), "downtime").because.find("not distinguishable"), std::string::npos);
 }
 
 TEST(Gating, SaysHowMuchOfTheStormsIsCommon) {
   Side base = side("base"), head = side("head", 120);
-  base.signature()->sources = {"node-loss 1 a", "node-loss 1 b"};
+  base.signature->sources = {"node-loss 1 a", "node-loss 1 b"};
   const auto told = [&](std::vector<std::string> sources) {
-    head.signature()->sources = std::move(sources);
+    head.signature->sources = std::move(sources);
     const Gated gated = gate(base, head, {});
     return of(gated, "downtime").because + '\n' + gated.sheets[0].method;
   };
@@ -133,21 +133,21 @@ TEST(Gating, KnowsOneWorldWhenItMeetsItTwice) {
   GateRules strict;
   strict.strict = true;
   Side base = side("base"), head = side("head");
-  base.signature()->world = head.signature()->world = "one world";
+  base.signature->world = head.signature->world = "one world";
   const auto verdicts = [&] { return analysis::worst(gate(base, head, strict).gates); };
   EXPECT_EQ(verdicts(), Verdict::passed);
   EXPECT_EQ(of(gate(base, head, strict), "downtime").because,
             "the same: 35 min a year in BASE, 35 min a year in HEAD: 0 (exact: the same model and the same seed)");
   // A different load affects the throughput but not the downtime.
-  head.signature()->load.emplace_back().demand_per_s = 5;
+  head.signature->load.emplace_back().demand_per_s = 5;
   EXPECT_NE(of(gate(base, head, strict), "throughput.long_run").because.find("; unpaired)"), std::string::npos);
   EXPECT_EQ(of(gate(base, head, strict), "downtime").verdict, Verdict::passed);
-  head.signature()->load.clear();
+  head.signature->load.clear();
   // Another build of nines can have other results for the same world.
   head.series[0].down_s[3] += 1;
   EXPECT_EQ(verdicts(), Verdict::undecided);
   head = side("head");
-  head.signature()->world = "another world";
+  head.signature->world = "another world";
   EXPECT_EQ(verdicts(), Verdict::undecided);
 }
 

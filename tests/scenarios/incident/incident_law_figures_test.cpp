@@ -5,12 +5,13 @@
 #include <cmath>
 #include <cstdio>
 
-#include "analysis/load/closed_network.hpp"
+#include "tests/support/textbook/closed_network.hpp"
 #include "models/workload/capacity.hpp"
 #include "models/workload/pipeline.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
+#include "tests/support/requests.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::scenarios {

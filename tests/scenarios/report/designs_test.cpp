@@ -4,8 +4,11 @@
 
 #include <algorithm>
 
+#include "analysis/choose/frontier.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/compare/compare.hpp"
+#include "scenarios/report/sweep_designs.hpp"
+#include "scenarios/sweep/aims.hpp"
 
 namespace nines::scenarios {
 namespace designs_test {
@@ -28,11 +31,11 @@ TEST(Designs, OneIsBeatenByAnotherThatCostsLessAndIsDownLess) {
 }
 
 TEST(Designs, TheMostRelevantRowsIncludeTheWholeFrontier) {
-  std::vector<std::optional<analysis::SweepRow>> points;
-  for (int i = 0; i <= 2000; ++i) points.emplace_back(analysis::SweepRow{.metrics = found("", i == 1777 ? 1 : 60, 100 + i).report.metrics});
-  keep_most_relevant(points);
-  EXPECT_EQ(static_cast<std::uint64_t>(std::count_if(points.begin(), points.end(), [](const auto& row) { return row.has_value(); })), most_designs);
-  EXPECT_TRUE(points[0] && points[1777]);
+  std::vector<analysis::Aims> aims(2001);
+  for (std::size_t i = 0; i < aims.size(); ++i) aims[i] = aims_of(found("", i == 1777 ? 1 : 60, 100 + static_cast<double>(i)).report.metrics);
+  const std::vector<bool> kept = sample_for_page(aims, {analysis::pareto_frontier(aims), std::vector<bool>(aims.size(), true)});
+  EXPECT_EQ(static_cast<std::uint64_t>(std::count(kept.begin(), kept.end(), true)), most_designs);
+  EXPECT_TRUE(kept[0] && kept[1777]);
 }
 
 TEST(Designs, AComparisonIsReadFromItsResult) {

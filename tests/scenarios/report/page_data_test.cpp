@@ -3,9 +3,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/run/source/resources.hpp"
+#include "scenarios/report/evaluated.hpp"
 #include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
 
 namespace nines::scenarios {
 namespace page_data_test {
@@ -14,15 +13,11 @@ using Json = nlohmann::json;
 
 // The data of a page that shows one scenario of the library.
 Json data_of(const std::string& name, const std::vector<Setting>& settings = {}) {
-  const auto file = library_file(name);
-  const auto scenario = read_scenario(file->text, file->name, embedded_catalogs(), settings);
-  Question question;
-  question.scenario = &*scenario;
-  question.world = to_world(*scenario);
-  question.provenance.scenario = name;
-  question.provenance.seed = 1;
-  std::vector<Findings> answers;
-  answers.push_back(findings_of(question, [&] { return quick_answer(question).report; }, {}, {}));
+  const Source source = Source::open(name, settings).value();
+  const Request request;
+  Outcome outcome;
+  const Evaluation evaluation = Evaluator().evaluate(source, request);
+  const std::vector<Findings> answers{findings_of(source, evaluation, request, std::nullopt, outcome)};
   return Json::parse(page_data(answers, nullptr)).at("answers").at(0);
 }
 

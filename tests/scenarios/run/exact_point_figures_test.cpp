@@ -8,10 +8,10 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/exact_point.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
+#include "tests/support/exact_answer.hpp"
 
 namespace nines::scenarios {
 namespace exact_point_figures_test {

@@ -77,7 +77,7 @@ TEST(ExactPoints, ASharedWorldHasTheDisastersOfItsOwnBackups) {
     EXPECT_EQ(reported.retention.value().is_enough, is_enough);
     EXPECT_EQ(reported.retention.value().kept_s, own.retention.value().kept_s);
     EXPECT_EQ(reported.deletion.value().takes_s, own.deletion.value().takes_s);
-    EXPECT_EQ(analysis::find(report.metrics, "data_loss.work_per_year")->value, solved_lost_work("", world, 0).value().value);
+    EXPECT_EQ(analysis::find(report.metrics, "data_loss.work_per_year")->value, lost_data_metrics("", world, 0).work.value().value);
   }
   EXPECT_EQ(shared.counts().worlds, 3U) << "designs with enough backups share a world";
 }

@@ -10,10 +10,10 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/simulate.hpp"
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/tally.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
+#include "tests/support/exact_answer.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::scenarios::fault_kinds_figures_test {

@@ -11,6 +11,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/translate/translate.hpp"
 #include "tests/scenarios/run/library.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::scenarios {
 namespace load_answer_figures_test {
@@ -46,7 +47,7 @@ TEST(LoadAnswer, ARunShowsNinesThroughputLatencyAndCostTogether) {
   const analysis::Metric *up = analysis::find(metrics, "uptime.all"), *downtime = analysis::find(metrics, "cost.downtime");
   ASSERT_TRUE(up->band_low && downtime->band_high);
   EXPECT_NEAR(*downtime->band_high, (1 - *up->band_low) * 730 * 5000, 1e-6);
-  const std::string table = analysis::table(answer.report, analysis::Color::off);
+  const std::string table = analysis::figures(answer.report, analysis::Color::off);
   for (const char* words : {"nines", "throughput 266/s (secondary storage of assumed size", "over the years", "after a node fails",
                             "after a zone fails", "latency p99", "costs 794.42 USD a month", "expected"})
     EXPECT_NE(table.find(words), std::string::npos) << words;

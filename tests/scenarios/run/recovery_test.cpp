@@ -37,7 +37,7 @@ Metric named(const Metrics& metrics, const std::string& name) {
 }
 
 Metric calculated(const world::Options& world, const std::string& name) {
-  if (name == "data_loss.per_year") return solved_data_loss("", world, 0).value();
+  if (name == "data_loss.per_year") return lost_data_metrics("", world, 0).rate.value();
   return named(recovery_metrics(world, 0, "", RecoveryRows::all), name);
 }
 
@@ -280,7 +280,7 @@ TEST(Recovery, ASlowBackupLosesItsIntervalAndItsDuration) {
 
 TEST(Recovery, OnlyAScriptThatDestroysDisksHidesTheRateOfLosses) {
   const auto with = [](const std::string& effect) {
-    return solved_data_loss("", design("camunda-three-zones", {{"script", "[{at: 1h, fault: " + effect + ", on: broker-0, for: 1h}]"}}), 0);
+    return lost_data_metrics("", design("camunda-three-zones", {{"script", "[{at: 1h, fault: " + effect + ", on: broker-0, for: 1h}]"}}), 0).rate;
   };
   EXPECT_EQ(with("stop").value().value, calculated(design("camunda-three-zones"), "data_loss.per_year").value);
   EXPECT_FALSE(with("replace"));

@@ -9,6 +9,7 @@
 #include "scenarios/run/translate/deployment_of.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::scenarios::plain_cluster {
 namespace {

@@ -10,6 +10,7 @@
 #include "scenarios/run/figures/load_answer.hpp"
 #include "scenarios/run/source/source.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/support/requests.hpp"
 
 namespace nines::scenarios {
 namespace slow_faults_test {

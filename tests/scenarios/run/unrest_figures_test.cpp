@@ -3,9 +3,9 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/run/answer.hpp"
-#include "scenarios/run/exact_answer.hpp"
 #include "scenarios/run/source/resources.hpp"
 #include "scenarios/run/translate/translate.hpp"
+#include "tests/support/exact_answer.hpp"
 
 namespace nines::scenarios::unrest_figures_test {
 

@@ -1,4 +1,5 @@
 // Tests the times of logs: one log, written in every way that spreadsheets and people use, has the same outages, or is refused with the reason.
+#include "scenarios/schema/logs/incident_log.hpp"
 #include "scenarios/schema/logs/log_times.hpp"
 
 #include <gtest/gtest.h>
@@ -78,12 +79,13 @@ IncidentColumns with_open_until(const char* time) {
 
 // "OK" if the log has these outages, otherwise what is wrong.
 std::string outcome(const std::string& text, const std::vector<Outage>& outages, const IncidentColumns& columns = {}) {
-  const auto read = read_incidents(text, "log.csv", columns, SettingStyle::option);
-  if (!read) return read.error().front().what;
-  if (read->size() != outages.size()) return "wrong number";
+  const auto log = read_log(text, "log.csv", columns, SettingStyle::option);
+  if (!log) return log.error().front().what;
+  const std::vector<IncidentRecord>& read = log->records;
+  if (read.size() != outages.size()) return "wrong number";
   for (std::size_t i = 0; i < outages.size(); ++i) {
-    const IncidentRecord& record = (*read)[i];
-    if (record.start - read->front().start != calendar::seconds{outages[i].start - outages.front().start})
+    const IncidentRecord& record = read[i];
+    if (record.start - read.front().start != calendar::seconds{outages[i].start - outages.front().start})
       return "wrong start in line " + std::to_string(record.line);
     if (record.end - record.start != calendar::seconds{outages[i].end - outages[i].start})
       return "wrong length in line " + std::to_string(record.line);

@@ -9,28 +9,13 @@ namespace trace_test {
 
 using namespace std::chrono_literals;
 
-Duration iso(std::string_view text) {
-  Duration out{-1};
-  EXPECT_TRUE(read_iso_time(text, out)) << text;
-  return out;
-}
-
-// The expected seconds come from `date -u -d '2005-06-21 10:54' +%s`.
+// The expected seconds come from `date -u -d '2005-06-01 09:05' +%s`.
 TEST(Times, AreReadAsTheyAreWritten) {
-  EXPECT_EQ(iso("2005-06-21T10:54:00Z"), 1119351240s);
-  EXPECT_EQ(iso("2005-06-21 10:54"), 1119351240s);
-  EXPECT_EQ(iso("2005-06-21 10:54:00.5"), 1119351240s + 500ms);
-  EXPECT_EQ(iso("2005-06-21 10:54:00.000000001"), 1119351240s + 1ns);
-  EXPECT_EQ(iso("1969-12-31T23:59:59"), -1s);
-  EXPECT_EQ(iso("2000-02-29"), 951782400s);
   Duration out{0};
-  for (const char* wrong : {"", "2005-13-01", "2001-02-29", "2005-06-21 24:00", "2005-06-21 10:54:00+02:00", "21.06.2005", "2005-06-21T10",
-                            "1500-01-01", "2005-06-21 10:54:00.0000000001", "2005-06-21 10:54:00.", "2005-6-21"})
-    EXPECT_FALSE(read_iso_time(wrong, out)) << wrong;
   EXPECT_TRUE(read_time("6/1/2005 9:05", "%m/%d/%Y %H:%M", out));
-  EXPECT_EQ(out, iso("2005-06-01 09:05"));
+  EXPECT_EQ(out, 1117616700s);
   EXPECT_TRUE(read_time("01.06.05", "%d.%m.%y", out));
-  EXPECT_EQ(out, iso("2005-06-01"));
+  EXPECT_EQ(out, 1117584000s);
   for (const char* wrong : {"6/1/05 9:05", "6/1/2005", "6/1/2005 9:05 ", "6-1-2005 9:05", "6/1/2005 9:60", "a/1/2005 9:05"})
     EXPECT_FALSE(read_time(wrong, "%m/%d/%Y %H:%M", out)) << wrong;
   EXPECT_TRUE(read_seconds_exactly("90061.000000001", out));

@@ -10,16 +10,14 @@
 
 namespace nines::scenarios {
 
-// The metric's name starts with `prefix`. Absent if nothing can be lost, or if scripted or recorded faults can lose data.
-std::optional<analysis::Metric> solved_data_loss(const std::string& prefix, const world::Options& world, std::size_t cluster);
-
-// data_loss.work_per_year. Absent if nothing can be lost, or if the rate of lost disks cannot be calculated.
-std::optional<analysis::Metric> solved_lost_work(const std::string& prefix, const world::Options& world, std::size_t cluster);
-
-// The rate and the lost work, from one calculation.
 struct LostDataMetrics {
-  std::optional<analysis::Metric> rate, work;
+  // data_loss.per_year. Absent if nothing can be lost, or if scripted or recorded faults can lose data.
+  std::optional<analysis::Metric> rate;
+  // data_loss.work_per_year. Absent if nothing can be lost, or if the rate of lost disks cannot be calculated.
+  std::optional<analysis::Metric> work;
 };
+
+// The names of the metrics start with `prefix`.
 LostDataMetrics lost_data_metrics(const std::string& prefix, const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

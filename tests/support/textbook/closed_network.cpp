@@ -1,4 +1,4 @@
-#include "analysis/load/closed_network.hpp"
+#include "tests/support/textbook/closed_network.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "analysis/exact/chain.hpp"
+#include "tests/support/textbook/chain.hpp"
 
 #include <algorithm>
 #include <cmath>

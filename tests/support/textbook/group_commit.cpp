@@ -1,4 +1,4 @@
-#include "analysis/load/group_commit.hpp"
+#include "tests/support/textbook/group_commit.hpp"
 
 #include <algorithm>
 #include <cmath>

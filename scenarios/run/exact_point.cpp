@@ -1,26 +1,12 @@
-// Functions of released headers that answer a question by one method. The evaluation does their work.
+#include "scenarios/run/exact_point.hpp"
+
 #include <stdexcept>
 #include <utility>
 
 #include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/exact_answer.hpp"
-#include "scenarios/run/exact_point.hpp"
-#include "scenarios/run/rare_answer.hpp"
 #include "scenarios/run/shared_work.hpp"
 
 namespace nines::scenarios {
-namespace {
-
-Result<Answer> answer_by(const Question& question, Request::Method method) {
-  const Evaluation evaluation = Evaluator().evaluate(question, method);
-  if (!evaluation.refusal().empty()) return fail(evaluation.refusal());
-  return Answer{.report = evaluation.report(), .stop = evaluation.stop(), .broken = evaluation.broken(), .under_way = {}};
-}
-
-}  // namespace
-
-Result<Answer> exact_answer(const Question& question) { return answer_by(question, Request::Method::exact); }
-Result<Answer> rare_answer(const Question& question) { return answer_by(question, Request::Method::rare); }
 
 struct ExactPoints::Memory {
   Evaluator evaluator;
