@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "analysis/exact/gaps.hpp"
+#include "analysis/exact/rates.hpp"
 #include "analysis/stats/replication.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/world/consequences.hpp"

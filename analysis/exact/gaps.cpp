@@ -10,6 +10,7 @@
 #include "analysis/exact/parts/slices.hpp"
 #include "analysis/exact/parts/steady_groups.hpp"
 #include "analysis/exact/parts/window.hpp"
+#include "analysis/exact/rates.hpp"
 #include "models/failure/rolling_update.hpp"
 #include "models/world/procedures/rebalancing.hpp"
 #include "models/world/quiet.hpp"
@@ -216,8 +217,6 @@ void draw_elections_anew(world::World& copy, double u) {
 }
 
 }  // namespace
-
-bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == Law::Kind::fixed && mode.up_time.mean_s() < seconds(year); }
 
 GapSampler::GapSampler(std::shared_ptr<const world::Plan> plan, std::uint64_t seed, Extent extent)
     : plan_(without_copies(std::move(plan))), seed_(seed) {
@@ -591,13 +590,6 @@ std::vector<Excess> GapSampler::again(const Rest& rest, std::uint64_t index, std
   if (!rest.whole) return result;
   for (const Trial& trial : life.for_whole(trials)) life.strike(*rest.whole, trial, fault, result.data());
   return result;
-}
-
-std::vector<double> fault_rates(const failure::Site& site, const std::vector<failure::Mode>& modes) {
-  std::vector<double> rates;
-  for (const failure::Mode& mode : modes)
-    rates.push_back(static_cast<double>(failure::elements_of(site, mode).size()) / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s()));
-  return rates;
 }
 
 }  // namespace nines::analysis

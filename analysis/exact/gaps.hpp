@@ -89,12 +89,6 @@ class GapSampler {
 // With more partitions, a life has so many elections that fewer lives do, and long cuts are worth shortening.
 inline constexpr std::size_t few_partitions = 12;
 
-// Always as long after the last time, and so often that who leads where depends on it.
-bool comes_regularly(const failure::Mode& mode);
-
-// Faults of each mode of all its elements together, per second.
-std::vector<double> fault_rates(const failure::Site& site, const std::vector<failure::Mode>& modes);
-
 // What lives add up to, weighed with how often the faults of each mode come.
 class GapSum {
  public:

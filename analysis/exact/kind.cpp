@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "analysis/exact/content.hpp"
-#include "analysis/exact/gaps.hpp"
+#include "analysis/exact/rates.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {

@@ -165,8 +165,8 @@ Timeline::Timeline(const std::vector<Mode>& modes, const std::vector<ScriptedFau
       sources_.push_back(source);
     }
   }
-  SIM_CHECK(sources_.size() < sim::Pending<Event>::index_limit, "more than 2^24 elements that can fail");
-  loop_.reserve(sources_.size());
+  SIM_CHECK(sources_.size() < 1U << 24, "more than 2^24 elements that can fail");
+  due_.reserve(sources_.size());
   set_limits(script, site);
   warm_up();
   for (Change& change : active_) starting_.delays(change);
@@ -230,13 +230,14 @@ Element Timeline::hit(const Source& source) const {
 
 void Timeline::schedule(std::uint32_t source) {
   if (sources_[source].pending.at == never) return;
-  loop_.add(sim::Pending(sources_[source].pending.at, sim::make_rank(sim::Class::fault, 0), Event::change, source));
+  due_.emplace_back(sources_[source].pending.at, source);
+  std::push_heap(due_.begin(), due_.end(), std::greater{});
 }
 
 std::pair<Instant, Timeline::From> Timeline::upcoming() const {
   const Instant scripted = script_.empty() ? never : script_.back().at;
   const Instant recorded = replay_.upcoming();
-  const Instant random = loop_.empty() ? never : loop_.next().at() - early_;
+  const Instant random = due_.empty() ? never : due_.front().first - early_;
   if (controllers_.due() < std::min({starting_.upcoming(), scripted, recorded, random})) return {controllers_.due(), From::controllers};
   if (const Instant started = starting_.upcoming(); started != never && started <= std::min({scripted, recorded, random}))
     return {started, From::starts};
@@ -261,7 +262,8 @@ std::optional<Element> Timeline::force(const ForcedFault& fault, Instant at) {
   Source& source = sources_[index];
   if (source.pending.stage != Stage::begin) return std::nullopt;
   forced_ = Forced{fault, index, source.occurrence + 1};
-  loop_.remove_if([&](sim::Pending<Event> event) { return event.index() == index; });
+  std::erase_if(due_, [&](const auto& due) { return due.second == index; });
+  std::make_heap(due_.begin(), due_.end(), std::greater{});
   plan_fault(source, at + early_);
   schedule(static_cast<std::uint32_t>(index));
   return struck(modes_[fault.mode], source.element, source.whole, fault.effect_draw);
@@ -317,7 +319,9 @@ Change Timeline::take(Instant at, From from) {
 }
 
 Change Timeline::advance() {
-  const std::uint32_t index = loop_.take().index();
+  std::pop_heap(due_.begin(), due_.end(), std::greater{});
+  const std::uint32_t index = due_.back().second;
+  due_.pop_back();
   Source& source = sources_[index];
   if (source.pending.stage == Stage::begin) {
     ++source.occurrence;
@@ -485,7 +489,7 @@ void Timeline::warm_up() {
   const auto has_limit = [&](std::uint32_t s) { return limits_[sources_[s].mode] > 0; };
   for (std::uint32_t s = 0; s < sources_.size(); ++s)
     if (!has_limit(s)) start(s, Instant{} + (early_ - lead[sources_[s].mode]));
-  while (!loop_.empty() && loop_.next().at() < Instant{} + early_) advance();
+  while (!due_.empty() && due_.front().first < Instant{} + early_) advance();
   if (budget_)
     for (const Change& recorded : active_) budget_->note(recorded);
   for (std::uint32_t s = 0; s < sources_.size(); ++s)

@@ -19,7 +19,6 @@
 #include "models/failure/trace.hpp"
 #include "sim/base/random.hpp"
 #include "sim/base/time.hpp"
-#include "sim/kernel/loop.hpp"
 
 namespace nines::failure {
 
@@ -175,8 +174,8 @@ class Timeline {
   Replay replay_;
   Streams streams_;
   Starting starting_;
-  enum class Event : std::uint8_t { change };
-  sim::Loop<Event> loop_;  // The pending changes of sources; sources count their time from `early_` before the start.
+  // The instant of each source's pending change, with the source's index. Sources count their time from `early_` before the start.
+  std::vector<std::pair<Instant, std::uint32_t>> due_;  // A heap, the earliest first.
   std::uint64_t faults_ = 0;
   std::optional<Forced> forced_;
 };

@@ -1,4 +1,4 @@
-#include "models/workload/pipeline.hpp"
+#include "models/workload/pipeline_engine.hpp"
 
 #include <algorithm>
 

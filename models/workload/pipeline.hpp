@@ -1,11 +1,8 @@
-// The command-level simulation: every command goes client -> gateway -> leader -> append, fsync, replicate, commit -> process -> answer -> export,
-// through the machines, links and disks of a deployment, while brokers fail and leaders change as a given list says. It answers what an incident
-// looks like under load, and is the second road to what the bottleneck law (capacity.hpp) says.
+// What the simulation of single requests is given, and the timeline that it returns. The class Pipeline runs it.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -248,7 +245,7 @@ struct Timeline {
   std::vector<Interval> intervals;
   Counts total;                // Of the whole run, also outside the intervals.
   std::int64_t in_flight = 0;  // At the end.
-  sim::Histogram latency;      // Of all that completed inside the intervals.
+  Histogram latency;           // Of all that completed inside the intervals.
   std::vector<Station> stations;
   std::uint64_t committed = 0;                // Entries.
   std::uint64_t lost = 0;                     // Entries that were appended and never committed, because their leader went.
@@ -259,27 +256,6 @@ struct Timeline {
   std::int64_t exported_again = 0;  // The most records that one new leader exported a second time.
   // The greatest utilisation among those that decide; nullptr without stations. A window that is full because something else is names that.
   const Station* busiest() const;
-};
-
-// A value: a copy continues identically. Deterministic: same options, same seed, same timeline.
-class Pipeline {
- public:
-  Pipeline(const Deployment& deployment, const PipelineOptions& options);
-  Pipeline(const Pipeline& other);
-  Pipeline(Pipeline&& other) noexcept;
-  Pipeline& operator=(const Pipeline& other);
-  Pipeline& operator=(Pipeline&& other) noexcept;
-  ~Pipeline();
-
-  void run_until(Instant end);  // Everything before `end`.
-  Instant now() const;
-  Timeline timeline() const;  // So far: intervals that have ended, stations up to now.
-  std::size_t places() const;
-  std::uint64_t offered() const;  // Commands and their retries, up to now.
-
- private:
-  class Flow;
-  std::unique_ptr<Flow> flow_;
 };
 
 }  // namespace nines::workload

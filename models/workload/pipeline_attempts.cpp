@@ -1,6 +1,5 @@
 // How the attempts of clients end: with an answer, an error or a timeout. The client then retries, or the command is counted.
 #include <algorithm>
-#include <cmath>
 
 #include "models/workload/pipeline_flow.hpp"
 
@@ -12,12 +11,6 @@ namespace {
 constexpr Duration reconnect_time = 1s;
 
 }  // namespace
-
-Duration Retries::pause(int failures, double u) const {
-  if (backoff <= 0ns) return 0ns;
-  const double mean_s = std::min(seconds(backoff) * std::pow(multiplier, failures - 1), seconds(longest_backoff));
-  return from_seconds(mean_s * (1 + jitter * (2 * u - 1)));
-}
 
 // Adds the attempt to the list of those that can time out.
 void Pipeline::Flow::begin_attempt(std::uint32_t index) {

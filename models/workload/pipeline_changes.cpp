@@ -12,47 +12,6 @@ constexpr double least_cpu_share = 1e-4;  // With less, the end of a long queue 
 
 }  // namespace
 
-const char* name(Change::Kind kind) {
-  switch (kind) {
-    case Change::Kind::broker_stops: return "broker stops";
-    case Change::Kind::broker_vanishes: return "broker vanishes";
-    case Change::Kind::broker_returns: return "broker returns";
-    case Change::Kind::leader_serves: return "leader serves";
-    case Change::Kind::leader_lost: return "leader lost";
-    case Change::Kind::replica_removed: return "replica removed";
-    case Change::Kind::replica_joins: return "replica joins";
-    case Change::Kind::replica_learns: return "replica learns";
-    case Change::Kind::replica_leaves: return "replica leaves";
-    case Change::Kind::link_cut: return "link cut";
-    case Change::Kind::link_heals: return "link heals";
-    case Change::Kind::broker_pauses: return "broker pauses";
-    case Change::Kind::broker_resumes: return "broker resumes";
-    case Change::Kind::disk_hangs: return "disk hangs";
-    case Change::Kind::disk_recovers: return "disk recovers";
-    case Change::Kind::export_stops: return "export stops";
-    case Change::Kind::export_resumes: return "export resumes";
-    case Change::Kind::link_quality: return "link quality";
-    case Change::Kind::disk_speed: return "disk speed";
-    case Change::Kind::gateway_stops: return "gateway stops";
-    case Change::Kind::gateway_vanishes: return "gateway vanishes";
-    case Change::Kind::gateway_returns: return "gateway returns";
-    case Change::Kind::access_lost: return "access lost";
-    case Change::Kind::access_returns: return "access returns";
-    case Change::Kind::storage_speed: return "storage speed";
-    case Change::Kind::broker_hidden: return "broker hidden";
-    case Change::Kind::broker_seen: return "broker seen";
-    case Change::Kind::gateway_pauses: return "gateway pauses";
-    case Change::Kind::gateway_link_cut: return "gateway link cut";
-    case Change::Kind::gateway_link_heals: return "gateway link heals";
-    case Change::Kind::cpu_speed: return "CPU speed";
-    case Change::Kind::disk_fills: return "disk fills";
-    case Change::Kind::disk_is_freed: return "disk is freed";
-    case Change::Kind::writes_blocked: return "writes blocked";
-    case Change::Kind::writes_allowed: return "writes allowed";
-  }
-  return "?";
-}
-
 void Pipeline::Flow::on_change(std::uint32_t index) {
   const Change& change = options_.changes[index];
   apply(change);

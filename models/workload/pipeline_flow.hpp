@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "models/workload/pipeline.hpp"
+#include "models/workload/pipeline_engine.hpp"
 #include "models/workload/pipeline_stations.hpp"
 #include "models/workload/slow_fsync.hpp"
 #include "sim/base/hash.hpp"
@@ -415,7 +415,7 @@ class Pipeline::Flow {
   Duration longest_error_{0};  // In this interval.
   std::size_t next_edge_ = 0;
   Instant measured_from_{};
-  sim::Histogram interval_latency_, latency_;
+  Histogram interval_latency_, latency_;
   std::vector<Interval> intervals_;
   std::vector<Station> stations_;  // From the first edge to the last, once it has passed.
   std::uint64_t committed_ = 0, lost_ = 0, batches_ever_ = 0, replicated_ = 0;

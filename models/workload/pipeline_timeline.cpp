@@ -5,68 +5,6 @@
 
 namespace nines::workload {
 
-const char* name(Rejected reason) {
-  switch (reason) {
-    case Rejected::request_limit: return "request limit";
-    case Rejected::write_limit: return "write limit";
-    case Rejected::disk_full: return "disk full";
-    case Rejected::no_leader: return "no leader";
-  }
-  return "?";
-}
-
-std::uint64_t Counts::rejected_in_all() const {
-  std::uint64_t sum = 0;
-  for (const std::uint64_t n : rejected) sum += n;
-  return sum;
-}
-
-void Counts::add(const Counts& other) {
-  offered += other.offered;
-  accepted += other.accepted;
-  completed += other.completed;
-  for (std::size_t i = 0; i < rejections; ++i) rejected[i] += other.rejected[i];
-  failed += other.failed;
-  timed_out += other.timed_out;
-  retried += other.retried;
-  without_quorum += other.without_quorum;
-  client_retries += other.client_retries;
-  completed_by_retry += other.completed_by_retry;
-}
-
-std::string name(const Station& station, const Deployment& deployment) {
-  const auto machine = [&] { return deployment.machines[static_cast<std::size_t>(station.where)].name; };
-  const std::string partition = "partition " + std::to_string(station.where + 1);
-  const std::string replica = partition + " on broker " + std::to_string(station.replica);
-  switch (station.kind) {
-    case Station::Kind::machine_cpu: return "CPU of " + machine();
-    case Station::Kind::partition_thread: return "thread of " + partition;
-    case Station::Kind::append: return "append of " + partition;
-    case Station::Kind::replica_flush: return "fsync of " + replica;
-    case Station::Kind::replica_window: return "replication window of " + replica;
-    case Station::Kind::network_out: return "network out of " + machine();
-    case Station::Kind::network_in: return "network into " + machine();
-    case Station::Kind::disk: return name(station.resource) + (" of " + machine());
-    case Station::Kind::disk_rate: return "disk IOPS of " + machine();
-    case Station::Kind::storage: return "secondary storage";
-    case Station::Kind::workers: return "workers";
-  }
-  return "?";
-}
-
-const Station* Timeline::busiest() const {
-  constexpr double used_up = 0.95;
-  const Station* most = nullptr;
-  const Station* window = nullptr;
-  for (const Station& station : stations) {
-    if (!station.decides) continue;
-    const Station*& best = station.kind == Station::Kind::replica_window ? window : most;
-    if (best == nullptr || station.utilisation > best->utilisation) best = &station;
-  }
-  if (window == nullptr || (most != nullptr && most->utilisation >= std::min(used_up, window->utilisation))) return most;
-  return window;
-}
-
 void Pipeline::Flow::begin_measuring() {
   measured_from_ = now();
   for (Node& node : nodes_) {
@@ -103,7 +41,7 @@ void Pipeline::Flow::close_intervals() {
       interval.from = options_.edges[next_edge_ - 1];
       interval.to = now();
       interval.counts = counts_;
-      const sim::Histogram& h = interval_latency_;
+      const Histogram& h = interval_latency_;
       interval.latency = {h.count(), h.quantile(0.5), h.quantile(0.9), h.quantile(0.99), h.max(), h.mean_s()};
       interval.in_flight = waiting_;
       interval.longest_error = longest_error_;
@@ -117,7 +55,7 @@ void Pipeline::Flow::close_intervals() {
       }
       for (std::size_t m = 0; m < nodes_.size(); ++m) interval.log_bytes = std::max(interval.log_bytes, log_bytes(m));
       latency_.merge(interval_latency_);
-      interval_latency_ = sim::Histogram{};
+      interval_latency_ = Histogram{};
       if (next_edge_ + 1 == options_.edges.size()) stations_ = stations();
     }
     total_.add(std::exchange(counts_, Counts{}));

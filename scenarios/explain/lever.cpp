@@ -9,6 +9,7 @@
 #include "analysis/exact/clients/failures.hpp"
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/gaps.hpp"
+#include "analysis/exact/rates.hpp"
 #include "analysis/report/cluster_lines.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/known_metrics.hpp"

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "analysis/stats/text.hpp"
+#include "models/workload/pipeline_engine.hpp"
 #include "models/world/simulate.hpp"
 #include "scenarios/incident/incident_members.hpp"
 #include "scenarios/run/translate/deployment_of.hpp"

@@ -12,6 +12,7 @@
 #include "analysis/exact/gaps.hpp"
 #include "analysis/exact/kind.hpp"
 #include "analysis/exact/procedures/operations.hpp"
+#include "analysis/exact/rates.hpp"
 #include "analysis/stats/replication.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/simulate.hpp"

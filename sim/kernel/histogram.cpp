@@ -6,7 +6,7 @@
 
 #include "sim/base/check.hpp"
 
-namespace nines::sim {
+namespace nines {
 
 // Values below 2^bits have a bucket each; above, the leading bits + 1 bits of the value name the bucket.
 std::size_t Histogram::bucket_of(std::uint64_t value) {
@@ -69,4 +69,4 @@ Duration Histogram::quantile(double probability) const {
   return max_;
 }
 
-}  // namespace nines::sim
+}  // namespace nines

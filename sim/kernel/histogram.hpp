@@ -8,7 +8,7 @@
 
 #include "sim/base/time.hpp"
 
-namespace nines::sim {
+namespace nines {
 
 // A value. Merging histograms gives the histogram of all their values, in any order of merging. Allocates when a value is larger than
 // every value before it.
@@ -48,4 +48,4 @@ class Histogram {
   std::uint64_t sum_high_ = 0;
 };
 
-}  // namespace nines::sim
+}  // namespace nines

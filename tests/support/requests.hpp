@@ -1,7 +1,7 @@
 // Simulates the requests of a deployment in one call.
 #pragma once
 
-#include "models/workload/pipeline.hpp"
+#include "models/workload/pipeline_engine.hpp"
 
 namespace nines::workload {
 

@@ -8,7 +8,7 @@
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/procedures/steps.hpp"
 #include "models/world/consequences.hpp"
-#include "models/world/procedures/procedure_healing.hpp"
+#include "models/world/procedures/healing.hpp"
 #include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {

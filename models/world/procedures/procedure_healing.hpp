@@ -10,18 +10,6 @@
 
 namespace nines::world {
 
-// Assumption: people attend planned work, and see to it that no member is given up during a stop of the usual length.
-inline constexpr Duration attended_stop = 15min;
-
-// How the members of one group are, by how long they have been away or back.
-struct Health {
-  MemberSet to_replace, to_remove;
-  MemberSet stable;
-};
-
-// Whom a healing cluster wants in a group that has the voters `present`. `zones` is by member.
-Lineup healed(const Healing& healing, Lineup intended, MemberSet present, const Health& health, std::span<const ZoneId> zones);
-
 class HealingProcedure {
  public:
   HealingProcedure(const Options& options, std::uint16_t cluster) : cluster_(cluster), groups_(options.clusters[cluster].partitions.size()) {}

@@ -9,6 +9,7 @@
 #include "analysis/why/data_loss.hpp"
 #include "models/failure/timeline.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/procedures/healing.hpp"
 #include "models/world/procedures/procedure_healing.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"

@@ -4,6 +4,7 @@
 
 #include <gmock/gmock.h>
 
+#include "models/world/procedures/healing.hpp"
 #include "models/world/procedures/procedure_healing.hpp"
 #include "tests/support/seeds.hpp"
 #include "tests/support/worlds.hpp"

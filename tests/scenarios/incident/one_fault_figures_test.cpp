@@ -12,6 +12,7 @@
 
 #include "analysis/exact/gaps.hpp"
 #include "analysis/exact/quorum.hpp"
+#include "analysis/exact/rates.hpp"
 #include "models/world/simulate.hpp"
 #include "models/world/site.hpp"
 #include "scenarios/incident/incident.hpp"

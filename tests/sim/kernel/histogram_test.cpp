@@ -9,7 +9,7 @@
 #include "sim/base/check.hpp"
 #include "sim/base/random.hpp"
 
-namespace nines::sim {
+namespace nines {
 namespace histogram_test {
 
 TEST(Histogram, EmptyHoldsNothing) {
@@ -103,4 +103,4 @@ TEST(Histogram, RefusesNegativeDurations) {
 }
 
 }  // namespace histogram_test
-}  // namespace nines::sim
+}  // namespace nines
