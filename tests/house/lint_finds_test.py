@@ -141,6 +141,21 @@ class Lint(unittest.TestCase):
         self.write("sim/renamed.cpp", OLD + HALF)
         self.assert_finds(("sim/renamed.cpp:6", "DivideZero"))
 
+    def test_a_moved_file_is_not_new_until_more_than_paths_change(self) -> None:
+        self.write("sim/part.hpp", "#pragma once\n")
+        self.write("sim/old.cpp", '#include "sim/part.hpp"\n' + OLD)
+        self.baseline = self.release = self.commit()
+        (self.tree / "sim/engine").mkdir()
+        self.git("mv", "sim/old.cpp", "sim/part.hpp", "sim/engine")
+        moved = '#include "sim/engine/part.hpp"\n' + OLD
+        self.write("sim/engine/old.cpp", moved)
+        self.commit()
+        self.assertIn("0 of C++", self.lint(status=0))
+        # After so many edits, only the history says where the file came from.
+        self.write("sim/engine/old.cpp", moved + "".join(f"int declared_{number}();\n" for number in range(50)))
+        self.commit()
+        self.assertIn("1 of C++", self.lint(status=0))
+
     def test_a_released_file_is_skipped_until_it_or_the_rules_change(self) -> None:
         self.write("sim/new.cpp", HALF)
         self.release = self.commit()

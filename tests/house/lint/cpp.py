@@ -56,8 +56,8 @@ def check_cpp(paths: list[str], changes: Changes) -> list[Finding]:
 
 
 def check_new_folders(paths: list[str], changes: Changes) -> list[Finding]:
-    """A new folder has the narrow style, which layout_test.sh then applies."""
-    old = {os.path.dirname(path) for path in changes.old if path.endswith((".cpp", ".hpp"))}
+    """A new folder has the narrow style, which layout_test.sh then applies. A folder that old files were moved to is not new."""
+    old = {os.path.dirname(path) for path in (*changes.old, *changes.changed) if path.endswith((".cpp", ".hpp"))}
     findings = []
     examples = {os.path.dirname(path): path for path in paths}
     for folder in sorted(examples.keys() - old):
