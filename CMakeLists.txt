@@ -76,7 +76,7 @@ if(POLICY CMP0167)
   cmake_policy(SET CMP0167 NEW)   # Boost has its own CMake files, and CMake 3.30 warns unless they are used.
 endif()
 if(EMSCRIPTEN)
-  include(scenarios/web/platform.cmake)
+  include(sim/wasm/platform.cmake)
 else()
   find_package(Threads REQUIRED)
   find_package(Boost 1.74 REQUIRED COMPONENTS program_options)
@@ -93,10 +93,10 @@ else()
 endif()
 
 include(scenarios/package/libraries.cmake)
+add_subdirectory(scenarios)   # Ninja compiles in this order. The longest jobs must not be the last.
 add_subdirectory(sim)
-add_subdirectory(models)
-add_subdirectory(scenarios)   # Ninja compiles in this order. The longest jobs are here, and must not be the last.
 add_subdirectory(analysis)
+add_subdirectory(models)
 include(scenarios/package/aliases.cmake)
 if(NINES_INSTALL)
   include(scenarios/package/install.cmake)

@@ -5,7 +5,7 @@ nines_library(analysis/rare analysis_exact)
 nines_library(analysis/why analysis_exact analysis_rare analysis_stats)
 nines_library(analysis/export analysis_stats nines::hdf5 nlohmann_json::nlohmann_json)
 nines_library(analysis/report analysis_stats analysis_choose models_workload nlohmann_json::nlohmann_json fmt::fmt)
-nines_library(analysis/choose sim_base)
+nines_library(analysis/choose models_base)
 
 # The program contains the pages that show answers in a browser.
 set(pages ${CMAKE_CURRENT_SOURCE_DIR}/report/page)

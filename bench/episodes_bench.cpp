@@ -6,13 +6,13 @@
 #include <memory>
 #include <string>
 
-#include "analysis/rare/episodes/episode_estimates.hpp"
-#include "analysis/rare/episodes/episode_sampler.hpp"
 #include "bench/bounds.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/source/source.hpp"
+#include "sim/sampling/episodes/episode_estimates.hpp"
+#include "sim/sampling/episodes/episode_sampler.hpp"
 #include "tests/reference/drawn_scenario.hpp"
 
 namespace nines::bench {

@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "bench/bounds.hpp"
-#include "scenarios/run/exact_point.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/translate/translate.hpp"
-#include "scenarios/schema/scenario.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/schema/scenario.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/run/exact_point.hpp"
 
 namespace nines::bench {
 namespace {

@@ -7,8 +7,8 @@
 #include "analysis/export/sweep_file.hpp"
 #include "analysis/export/sweep_table.hpp"
 #include "bench/bounds.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/check.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::bench {
 namespace {

@@ -5,7 +5,7 @@
 #include "bench/bounds.hpp"
 #include "bench/peers/bare_heap.hpp"
 #include "bench/peers/workload.hpp"
-#include "sim/kernel/loop.hpp"
+#include "sim/engine/kernel/loop.hpp"
 
 namespace nines::bench {
 namespace {

@@ -1,7 +1,7 @@
 // Every command through gateway, leader, log, followers, fsyncs, thread, answer: an "event" is a command that completed.
 #include "bench/bounds.hpp"
-#include "models/workload/pipeline.hpp"
-#include "models/workload/pipeline_engine.hpp"
+#include "models/workload/requests.hpp"
+#include "sim/engine/requests/pipeline.hpp"
 
 namespace nines::bench {
 namespace {

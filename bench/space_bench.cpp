@@ -3,10 +3,10 @@
 #include <string>
 
 #include "bench/bounds.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/schema/standalone.hpp"
-#include "scenarios/sweep/space.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/schema/standalone.hpp"
+#include "sim/commands/sweep/space.hpp"
 
 namespace nines::bench {
 namespace {

@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "bench/bounds.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/translate/translate.hpp"
-#include "scenarios/schema/scenario.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/schema/scenario.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 
 namespace nines::bench {
 namespace {

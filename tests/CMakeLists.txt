@@ -1,7 +1,7 @@
 # Tests are found by their folder and file name, so a new test needs no entry here.
 #   tests/models/raft/election_test.cpp            becomes part of the GoogleTest program tests_models
 #   tests/models/raft/allocation_figures_test.cpp  becomes part of tests_figures, which is built only without sanitizers, because they are slow
-#   tests/analysis/export/opens_test.py            runs under python3, tests/scenarios/cli/exit_codes_test.sh under sh, with the program's path in $NINES
+#   tests/analysis/export/opens_test.py            runs under python3, tests/sim/cli/exit_codes_test.sh under sh, with the program's path in $NINES
 include(GoogleTest)
 
 set(NINES_FUZZ_SECONDS 60 CACHE STRING "How long each libFuzzer target runs as a test")
@@ -61,12 +61,14 @@ function(nines_test_program name files)
   endif()
 endfunction()
 
-# nines_tests(models tests_support) builds all *.cpp below tests/models into `tests_models`.
+# nines_tests(models tests_support) builds all *.cpp below tests/models into `tests_models`. Files after SOURCES are added to them.
 function(nines_tests folder)
+  cmake_parse_arguments(given "" "" SOURCES ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
   list(FILTER sources EXCLUDE REGEX "_(main|figures_test)\\.cpp$")   # A file *_main.cpp is a program of its own.
   string(REPLACE "/" "_" name tests_${folder})
-  nines_test_program(${name} "${sources}" ${ARGN})
+  list(APPEND sources ${given_SOURCES})
+  nines_test_program(${name} "${sources}" ${given_UNPARSED_ARGUMENTS})
 endfunction()
 
 add_library(tests_paths STATIC support/source_path.cpp)
@@ -78,21 +80,25 @@ file(GLOB support CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp)
 list(FILTER support EXCLUDE REGEX "/source_path\\.cpp$")
 add_library(tests_support STATIC)
 nines_sources(tests_support ${support})
-target_link_libraries(tests_support PUBLIC models_world scenarios_fuzz PRIVATE nines_options)
+target_link_libraries(tests_support PUBLIC sim_engine_cluster sim_engine_requests sim_commands_fuzz PRIVATE nines_options)
 set_target_properties(tests_support PROPERTIES NINES_IS_TEST ON)
+
+# The tests of the simulator use these helpers of the reader's tests.
+set(reader_helpers ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/reader/schema/files.cpp ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/reader/import/imports.cpp)
 
 if(NINES_SANITIZE STREQUAL "thread")
   if(NINES_LONG_TESTS)
-    nines_tests(scenarios tests_support scenarios_cli scenarios_api)
+    nines_tests(sim tests_support sim_cli sim_api SOURCES ${reader_helpers})
     return()
   endif()
   # Tests of the code that has locks and threads.
-  set(threads scenarios/fuzz/campaign_test.cpp scenarios/parallel/in_order_test.cpp scenarios/run/memo_test.cpp scenarios/run/replicate_test.cpp
-      scenarios/sweep/crew_test.cpp scenarios/sweep/journal_test.cpp)
+  set(threads sim/commands/fuzz/campaign_test.cpp sim/parallel/in_order_test.cpp scenarios/reader/translate/memo_test.cpp
+      sim/run/replicate_test.cpp sim/commands/sweep/crew_test.cpp sim/commands/sweep/journal_test.cpp)
   list(TRANSFORM threads PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
   nines_test_program(tests_threads "${threads}" tests_support)
-  set(threads parallel/in_order.cpp parallel/thread_group.cpp run/replicate.cpp sweep/crew.cpp sweep/journal.cpp sweep/queue.cpp)
-  list(TRANSFORM threads PREPEND ${PROJECT_SOURCE_DIR}/scenarios/)
+  set(threads parallel/in_order.cpp parallel/thread_group.cpp run/replicate.cpp commands/sweep/crew.cpp commands/sweep/journal.cpp
+      commands/sweep/queue.cpp)
+  list(TRANSFORM threads PREPEND ${PROJECT_SOURCE_DIR}/sim/)
   target_sources(tests_threads PRIVATE ${threads})
   return()
 endif()
@@ -103,26 +109,26 @@ nines_sources(tests_textbook ${textbook})
 target_link_libraries(tests_textbook PUBLIC analysis_exact analysis_load PRIVATE nines_options)
 nines_quick(-O1 tests_textbook)
 
-nines_tests(sim sim_kernel)
+nines_tests(sim tests_support sim_cli sim_api SOURCES ${reader_helpers})
 nines_tests(models tests_support models_cost)
-nines_tests(analysis tests_textbook analysis_choose analysis_load analysis_rare analysis_why analysis_report analysis_export tests_support)
-nines_tests(scenarios tests_support scenarios_cli scenarios_api)
+nines_tests(analysis tests_textbook analysis_choose analysis_load analysis_rare analysis_why analysis_report analysis_export sim_sampling tests_support)
+nines_tests(scenarios tests_support sim_cli)
 if(NINES_FUZZ)
   add_subdirectory(fuzz)
 endif()
 if(NINES_LONG_TESTS OR NOT NINES_SANITIZE)
-  nines_tests(seeded scenarios_run tests_support)
+  nines_tests(seeded sim_run tests_support)
 endif()
 if(NINES_SANITIZE)
   return()
 endif()
 file(GLOB_RECURSE figures CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_figures_test.cpp)
-nines_test_program(tests_figures "${figures}" tests_support tests_textbook scenarios_incident nlohmann_json::nlohmann_json scenarios_advise scenarios_api scenarios_import)
-nines_tests(golden scenarios_run tests_support)
-nines_tests(reference scenarios_incident tests_support tests_textbook analysis_rare)
+nines_test_program(tests_figures "${figures}" tests_support tests_textbook sim_commands_incident nlohmann_json::nlohmann_json sim_commands_advise sim_api)
+nines_tests(golden sim_run tests_support)
+nines_tests(reference sim_commands_incident tests_support tests_textbook analysis_rare)
 add_executable(draw_scenario EXCLUDE_FROM_ALL reference/draw_main.cpp reference/drawn_scenario.cpp)   # For same_bytes.py.
-target_link_libraries(draw_scenario PRIVATE nines_options scenarios_fuzz fmt::fmt)
-nines_tests(real tests_support scenarios_run)
+target_link_libraries(draw_scenario PRIVATE nines_options sim_commands_fuzz fmt::fmt)
+nines_tests(real tests_support sim_run)
 target_sources(tests_real PRIVATE reference/trial.cpp)
 add_subdirectory(real/etcd)
 add_subdirectory(real/harness)
@@ -139,7 +145,7 @@ endif()
 # Tests with planted bugs: planted/core.patch adds bugs to a copy of the Raft core, and the random tests of `nines fuzz` must find them. The copy's
 # folder comes first in the include path, so `#include "models/raft/..."` finds the copy.
 file(GLOB core CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/models/raft/*.[ch]pp)
-file(GLOB swarm CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/fuzz/*.cpp)
+file(GLOB swarm CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/commands/fuzz/*.cpp)
 set(copy ${CMAKE_CURRENT_BINARY_DIR}/planted)
 list(TRANSFORM core PREPEND ${copy}/ OUTPUT_VARIABLE copies)
 list(TRANSFORM core PREPEND ${PROJECT_SOURCE_DIR}/)
@@ -156,7 +162,7 @@ add_library(models_raft_planted STATIC)
 nines_sources(models_raft_planted ${copies} ${swarm})
 add_dependencies(models_raft_planted planted_core)
 target_include_directories(models_raft_planted BEFORE PUBLIC ${copy})
-target_link_libraries(models_raft_planted PUBLIC sim_kernel models_quorum scenarios_parallel PRIVATE nines_options)
+target_link_libraries(models_raft_planted PUBLIC sim_engine_kernel models_quorum sim_parallel PRIVATE nines_options)
 nines_tests(planted models_raft_planted)
 
 # Test scripts. A script exits with 77 if something that it needs is missing; the test then counts as skipped.

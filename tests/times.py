@@ -21,7 +21,7 @@ def read(file: pathlib.Path) -> dict[str, float]:
         if found := re.fullmatch(r"(\d+(?:\.\d+)?)\s+(\S+)", line.strip()):
             recorded[found[2]] = float(found[1])
         elif line.strip() and not line.strip().startswith("#"):
-            print(f"{file}:{number}: warning: expected seconds and a name, such as '12 scenarios.cli.run'", file=sys.stderr)
+            print(f"{file}:{number}: warning: expected seconds and a name, such as '12 sim.cli.run'", file=sys.stderr)
     return recorded
 
 

@@ -5,7 +5,7 @@
 #include <numeric>
 
 #include "analysis/stats/decision.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

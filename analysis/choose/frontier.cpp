@@ -5,7 +5,7 @@
 #include <numeric>
 #include <tuple>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 

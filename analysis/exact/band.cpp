@@ -8,8 +8,8 @@
 
 #include "analysis/exact/uncertain.hpp"
 #include "analysis/stats/interval.hpp"
-#include "sim/base/hash.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/hash.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis {
 namespace {

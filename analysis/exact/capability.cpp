@@ -15,12 +15,12 @@
 #include "analysis/exact/together.hpp"
 #include "analysis/exact/worlds.hpp"
 #include "analysis/stats/known_metrics.hpp"
+#include "models/base/law_grid.hpp"
 #include "models/quorum/quorum.hpp"
 #include "models/services/writer.hpp"
 #include "models/world/full_disks.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
-#include "sim/base/law_grid.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
+#include "models/base/id.hpp"
+#include "models/base/law.hpp"
+#include "models/base/time.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/id.hpp"
-#include "sim/base/law.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::analysis {
 

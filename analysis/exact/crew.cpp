@@ -9,7 +9,7 @@
 #include <boost/multiprecision/cpp_bin_float.hpp>
 
 #include "analysis/exact/lengths.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::analysis {
 

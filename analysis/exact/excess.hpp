@@ -6,8 +6,8 @@
 
 #include "analysis/exact/detail/down_counts.hpp"
 #include "analysis/exact/detail/failover_times.hpp"
+#include "models/base/time.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::analysis {
 

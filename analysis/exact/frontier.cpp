@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "analysis/exact/polynomial.hpp"
+#include "models/base/check.hpp"
 #include "models/quorum/member_set.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::analysis {
 

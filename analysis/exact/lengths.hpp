@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::analysis {
 

@@ -9,12 +9,12 @@
 
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/repairs.hpp"
+#include "models/base/check.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/quorum/quorum.hpp"
 #include "models/world/consequences.hpp"
 #include "models/world/site.hpp"
 #include "models/world/starts.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "analysis/exact/crew.hpp"
+#include "models/base/result.hpp"
 #include "models/failure/mode.hpp"
 #include "models/failure/timeline.hpp"
 #include "models/world/options.hpp"
-#include "sim/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -10,8 +10,8 @@
 #include "analysis/exact/expansion.hpp"
 #include "analysis/exact/procedures/operations.hpp"
 #include "analysis/exact/worlds.hpp"
+#include "models/base/check.hpp"
 #include "models/quorum/quorum.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

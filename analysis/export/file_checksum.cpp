@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "analysis/stats/provenance.hpp"
-#include "sim/base/bytes.hpp"
-#include "sim/base/hash.hpp"
+#include "models/base/bytes.hpp"
+#include "models/base/hash.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -8,7 +8,7 @@
 #include "analysis/export/blocks.hpp"
 #include "analysis/export/hdf5_file.hpp"
 #include "analysis/export/pending_file.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

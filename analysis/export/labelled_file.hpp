@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "analysis/export/forgiving_file.hpp"
-#include "sim/base/result.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/result.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 

@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
 
 namespace nines::analysis {
 

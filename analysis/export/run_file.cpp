@@ -8,7 +8,7 @@
 
 #include "analysis/export/stored_values.hpp"
 #include "analysis/stats/capabilities.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -10,12 +10,12 @@
 #include "analysis/stats/detail/alarm.hpp"
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/provenance.hpp"
-#include "analysis/stats/self_check.hpp"
 #include "analysis/stats/replication.hpp"
+#include "analysis/stats/self_check.hpp"
+#include "models/base/result.hpp"
+#include "models/base/time.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/result.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::analysis {
 

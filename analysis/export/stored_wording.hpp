@@ -4,7 +4,7 @@
 #include <string>
 
 #include "analysis/stats/detail/alarm.hpp"
-#include "sim/base/wording.hpp"
+#include "models/base/wording.hpp"
 
 namespace nines::analysis {
 

@@ -6,7 +6,7 @@
 
 #include "analysis/export/stored_values.hpp"
 #include "analysis/stats/keys.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -15,7 +15,7 @@
 #include "analysis/export/labelled_file.hpp"
 #include "analysis/export/sweep_shape.hpp"
 #include "analysis/stats/provenance.hpp"
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -1,7 +1,7 @@
 #include "analysis/export/sweep_shape.hpp"
 
-#include "sim/base/check.hpp"
-#include "sim/base/decimal.hpp"
+#include "models/base/check.hpp"
+#include "models/base/decimal.hpp"
 
 namespace nines::analysis {
 

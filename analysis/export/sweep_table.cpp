@@ -10,7 +10,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/metric_json.hpp"
 #include "analysis/stats/text.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "analysis/export/pending_file.hpp"
 #include "analysis/export/sweep_shape.hpp"
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -6,8 +6,8 @@
 
 #include "analysis/export/labelled_file.hpp"
 #include "analysis/stats/provenance.hpp"
-#include "models/workload/pipeline.hpp"
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
+#include "models/workload/requests.hpp"
 
 namespace nines::analysis {
 

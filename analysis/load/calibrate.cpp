@@ -7,7 +7,7 @@
 #include <Eigen/Dense>
 
 #include "analysis/stats/interval.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 

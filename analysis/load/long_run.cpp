@@ -8,8 +8,8 @@
 #include "analysis/stats/interval.hpp"
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/base/merge_runs.hpp"
 #include "models/workload/capacity.hpp"
-#include "sim/base/merge_runs.hpp"
 
 namespace nines::analysis {
 

@@ -12,9 +12,9 @@
 
 #include "analysis/stats/event_sum.hpp"
 #include "analysis/stats/exact_sum.hpp"
+#include "models/base/bytes.hpp"
 #include "models/workload/changing_capacity.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/bytes.hpp"
 
 namespace nines::analysis {
 

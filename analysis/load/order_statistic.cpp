@@ -4,8 +4,8 @@
 #include <array>
 #include <cmath>
 
+#include "models/base/check.hpp"
 #include "models/topology/delay.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

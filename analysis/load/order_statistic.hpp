@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
+#include "models/base/law.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/law.hpp"
 
 namespace nines::analysis {
 

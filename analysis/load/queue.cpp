@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::analysis {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "analysis/rare/system.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis {
 

@@ -1,7 +1,7 @@
 // A law of durations as a hazard: how likely it is that something ends within the next while when it has lasted so long.
 #pragma once
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::analysis {
 

@@ -5,7 +5,7 @@
 
 #include "analysis/rare/cuts.hpp"
 #include "analysis/rare/system.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis {
 

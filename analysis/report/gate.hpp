@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "analysis/report/report.hpp"
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
 
 namespace nines::analysis {
 

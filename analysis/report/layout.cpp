@@ -7,8 +7,8 @@
 #include "analysis/report/rewording.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/base/characters.hpp"
 #include "models/workload/capacity.hpp"
-#include "sim/base/characters.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 

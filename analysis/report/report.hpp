@@ -16,7 +16,7 @@
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/provenance.hpp"
 #include "analysis/stats/self_check.hpp"
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -10,9 +10,9 @@
 #include "analysis/stats/event_sum.hpp"
 #include "analysis/stats/exact_sum.hpp"
 #include "analysis/stats/metric.hpp"
+#include "models/base/bytes.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/bytes.hpp"
 
 namespace nines::analysis {
 

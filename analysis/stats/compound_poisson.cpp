@@ -7,7 +7,7 @@
 #include "analysis/stats/interval.hpp"
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/text.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -8,8 +8,8 @@
 #include "analysis/stats/compound_poisson.hpp"
 #include "analysis/stats/event_sum.hpp"
 #include "analysis/stats/replication.hpp"
-#include "sim/base/bytes.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/bytes.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 

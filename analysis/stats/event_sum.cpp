@@ -6,8 +6,8 @@
 
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/text.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/check.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 namespace {

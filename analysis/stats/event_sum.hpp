@@ -8,7 +8,7 @@
 
 #include "analysis/stats/exact_sum.hpp"
 #include "analysis/stats/interval.hpp"
-#include "sim/base/bytes.hpp"
+#include "models/base/bytes.hpp"
 
 namespace nines::analysis {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 
 #include "analysis/stats/interval.hpp"
-#include "sim/base/bytes.hpp"
+#include "models/base/bytes.hpp"
 
 namespace nines::analysis {
 

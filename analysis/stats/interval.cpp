@@ -8,7 +8,7 @@
 #include <boost/math/distributions/normal.hpp>
 #include <boost/math/distributions/students_t.hpp>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/bytes.hpp"
+#include "models/base/bytes.hpp"
 
 namespace nines::analysis {
 

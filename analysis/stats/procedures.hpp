@@ -11,9 +11,9 @@
 #include "analysis/stats/metric.hpp"
 #include "analysis/stats/replication.hpp"
 #include "analysis/stats/sketch.hpp"
+#include "models/base/bytes.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/bytes.hpp"
 
 namespace nines::analysis {
 

@@ -6,7 +6,7 @@
 
 #include "analysis/stats/compound_poisson.hpp"
 #include "analysis/stats/metric.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 

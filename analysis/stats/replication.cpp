@@ -6,13 +6,13 @@
 #include <unordered_map>
 #include <utility>
 
+#include "models/base/check.hpp"
+#include "models/base/merge_runs.hpp"
 #include "models/world/consequences.hpp"
 #include "models/world/plan.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "models/world/starts.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/merge_runs.hpp"
 
 namespace nines::analysis {
 namespace {

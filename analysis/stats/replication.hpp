@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "models/base/time.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::analysis {
 

@@ -6,7 +6,7 @@
 #include <limits>
 #include <utility>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

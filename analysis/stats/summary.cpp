@@ -11,10 +11,10 @@
 #include "analysis/stats/promise.hpp"
 #include "analysis/stats/quantile.hpp"
 #include "analysis/stats/text.hpp"
+#include "models/base/check.hpp"
+#include "models/base/hash.hpp"
 #include "models/clients/departures.hpp"
 #include "models/world/in_sync/named_topics.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "analysis/stats/legend.hpp"
 #include "analysis/stats/summary.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -6,8 +6,8 @@
 #include <cmath>
 #include <utility>
 
-#include "sim/base/characters.hpp"
-#include "sim/base/decimal.hpp"
+#include "models/base/characters.hpp"
+#include "models/base/decimal.hpp"
 
 namespace nines::analysis {
 namespace {

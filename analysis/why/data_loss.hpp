@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "analysis/exact/quorum.hpp"
+#include "models/base/result.hpp"
 #include "models/world/options.hpp"
-#include "sim/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -5,8 +5,8 @@
 #include <cstddef>
 
 #include "analysis/exact/quorum.hpp"
+#include "models/base/result.hpp"
 #include "models/world/options.hpp"
-#include "sim/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "models/base/time.hpp"
 #include "models/world/recovery_times.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::analysis {
 namespace {

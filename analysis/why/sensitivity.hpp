@@ -6,8 +6,8 @@
 #include <span>
 #include <vector>
 
+#include "models/base/result.hpp"
 #include "models/world/options.hpp"
-#include "sim/base/result.hpp"
 
 namespace nines::analysis {
 

@@ -7,8 +7,8 @@
 #include <optional>
 #include <tuple>
 
-#include "sim/base/check.hpp"
-#include "sim/base/hash.hpp"
+#include "models/base/check.hpp"
+#include "models/base/hash.hpp"
 
 namespace nines::broker {
 namespace {

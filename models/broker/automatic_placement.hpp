@@ -4,9 +4,9 @@
 
 #include <vector>
 
+#include "models/base/id.hpp"
 #include "models/broker/placement.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/id.hpp"
 
 namespace nines::broker {
 

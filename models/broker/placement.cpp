@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <numeric>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::broker {
 

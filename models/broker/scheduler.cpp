@@ -5,9 +5,9 @@
 #include <map>
 #include <utility>
 
+#include "models/base/hash.hpp"
 #include "models/broker/spread.hpp"
 #include "models/quorum/quorum.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::broker {
 namespace {

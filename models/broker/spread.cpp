@@ -5,7 +5,7 @@
 #include <map>
 #include <string>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::broker {
 namespace {

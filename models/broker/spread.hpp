@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
+#include "models/base/id.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/id.hpp"
 
 namespace nines::broker {
 

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "models/base/hash.hpp"
 #include "models/quorum/quorum.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::broker {
 namespace {

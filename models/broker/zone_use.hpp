@@ -3,10 +3,10 @@
 
 #include <vector>
 
+#include "models/base/id.hpp"
 #include "models/broker/placement.hpp"
 #include "models/quorum/detail/write_rule.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/id.hpp"
 
 namespace nines::broker {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "models/base/result.hpp"
 #include "models/cost/money.hpp"
 #include "models/cost/prices.hpp"
-#include "sim/base/result.hpp"
 
 namespace nines::cost {
 

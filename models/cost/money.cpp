@@ -4,7 +4,7 @@
 #include <cmath>
 #include <limits>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::cost {
 

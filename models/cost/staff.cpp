@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::cost {
 

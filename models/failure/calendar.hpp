@@ -1,7 +1,7 @@
 // When people are there to begin a repair: the same hours every week, and how long a fault waits for them.
 #pragma once
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::failure {
 

@@ -4,9 +4,9 @@
 #include <concepts>
 #include <cstdint>
 
+#include "models/base/time.hpp"
 #include "models/failure/detail/start.hpp"
 #include "models/failure/mode.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::failure {
 

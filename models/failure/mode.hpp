@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
+#include "models/base/law.hpp"
+#include "models/base/time.hpp"
 #include "models/failure/calendar.hpp"
 #include "models/failure/detail/effects.hpp"
-#include "sim/base/law.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::failure {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/base/hash.hpp"
+#include "models/base/hash.hpp"
 
 namespace nines::failure {
 

@@ -4,8 +4,8 @@
 
 #include <concepts>
 
+#include "models/base/time.hpp"
 #include "models/failure/change.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::failure {
 

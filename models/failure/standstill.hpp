@@ -1,8 +1,8 @@
 // Faults that stop nobody and yet may cost a quorum: machines that stand still and disks that hang.
 #pragma once
 
+#include "models/base/time.hpp"
 #include "models/failure/mode.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::failure {
 

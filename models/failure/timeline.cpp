@@ -5,9 +5,9 @@
 #include <string_view>
 #include <utility>
 
+#include "models/base/check.hpp"
+#include "models/base/hash.hpp"
 #include "models/failure/slowness.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::failure {
 

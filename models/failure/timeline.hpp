@@ -11,14 +11,14 @@
 #include <utility>
 #include <vector>
 
+#include "models/base/random.hpp"
+#include "models/base/time.hpp"
 #include "models/failure/change.hpp"
 #include "models/failure/detail/budget.hpp"
 #include "models/failure/detail/controllers.hpp"
 #include "models/failure/detail/starting.hpp"
 #include "models/failure/mode.hpp"
 #include "models/failure/trace.hpp"
-#include "sim/base/random.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::failure {
 

@@ -2,8 +2,8 @@
 // and one without are tested against the same failures.
 #include <algorithm>
 
+#include "models/base/check.hpp"
 #include "models/failure/timeline.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::failure {
 

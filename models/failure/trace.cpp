@@ -4,7 +4,7 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::failure {
 

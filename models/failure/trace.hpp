@@ -5,8 +5,8 @@
 #include <memory>
 #include <vector>
 
+#include "models/base/random.hpp"
 #include "models/failure/change.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::failure {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::platform {
 

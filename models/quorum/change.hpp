@@ -9,8 +9,8 @@
 #include <string_view>
 #include <type_traits>
 
+#include "models/base/check.hpp"
 #include "models/quorum/member_set.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::quorum {
 

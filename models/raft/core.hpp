@@ -8,12 +8,12 @@
 #include <optional>
 #include <vector>
 
+#include "models/base/hash.hpp"
+#include "models/base/random.hpp"
+#include "models/base/time.hpp"
 #include "models/raft/log.hpp"
 #include "models/raft/profile.hpp"
 #include "models/raft/types.hpp"
-#include "sim/base/hash.hpp"
-#include "sim/base/random.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::raft {
 

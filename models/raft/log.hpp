@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/hash.hpp"
 #include "models/raft/types.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::raft {
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/base/law.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/law.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::raft {
 

@@ -7,9 +7,9 @@
 #include <memory>
 #include <variant>
 
+#include "models/base/check.hpp"
+#include "models/base/time.hpp"
 #include "models/quorum/member_set.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::raft {
 

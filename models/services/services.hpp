@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
+#include "models/base/id.hpp"
+#include "models/base/result.hpp"
+#include "models/base/time.hpp"
 #include "models/clients/detail/rules.hpp"
 #include "models/failure/mode.hpp"
-#include "sim/base/id.hpp"
-#include "sim/base/result.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::services {
 

@@ -6,11 +6,11 @@
 #include <tuple>
 #include <utility>
 
+#include "models/base/check.hpp"
+#include "models/base/merge_runs.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/services/readiness.hpp"
 #include "models/services/writer.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/merge_runs.hpp"
 
 namespace nines::services {
 namespace {

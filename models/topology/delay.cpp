@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::topology {
 

@@ -1,8 +1,8 @@
 // The one-way delay of one message, from one keyed uniform, and the upper limit that every sample keeps to.
 #pragma once
 
+#include "models/base/time.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::topology {
 

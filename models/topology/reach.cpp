@@ -1,6 +1,6 @@
 #include "models/topology/reach.hpp"
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::topology {
 

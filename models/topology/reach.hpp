@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/id.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/id.hpp"
 
 namespace nines::topology {
 

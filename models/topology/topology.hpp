@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/id.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/id.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::topology {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/time.hpp"
 #include "models/workload/limiter.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::workload {
 

@@ -2,7 +2,7 @@
 // Shared by the bottleneck law and by what a load below saturation uses.
 #pragma once
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::workload {
 

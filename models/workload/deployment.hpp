@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "models/base/law.hpp"
+#include "models/base/time.hpp"
 #include "models/quorum/detail/write_rule.hpp"
 #include "models/topology/topology.hpp"
-#include "sim/base/law.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::workload {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::workload {
 

@@ -1,4 +1,4 @@
-#include "models/workload/pipeline.hpp"
+#include "models/workload/requests.hpp"
 
 #include <algorithm>
 #include <cmath>

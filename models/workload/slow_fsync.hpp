@@ -1,7 +1,7 @@
 // When a disk is so slow that a member's clients wait for its own writes (see Load::state_fsyncs).
 #pragma once
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::workload {
 

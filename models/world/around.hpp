@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/time.hpp"
 #include "models/quorum/member_set.hpp"
 #include "models/raft/types.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 

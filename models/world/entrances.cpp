@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <span>
 
+#include "models/base/check.hpp"
 #include "models/world/recovery_times.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::world {
 namespace {

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
+#include "models/base/hash.hpp"
 #include "models/services/exports.hpp"
 #include "models/world/detail/entrances.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::world {
 namespace {

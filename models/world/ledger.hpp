@@ -5,11 +5,11 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/hash.hpp"
+#include "models/base/time.hpp"
 #include "models/raft/types.hpp"
 #include "models/world/around.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/hash.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 

@@ -8,17 +8,17 @@
 #include <string>
 #include <vector>
 
+#include "models/base/id.hpp"
+#include "models/base/law.hpp"
+#include "models/base/time.hpp"
 #include "models/failure/detail/start.hpp"
 #include "models/failure/mode.hpp"
 #include "models/failure/trace.hpp"
 #include "models/raft/profile.hpp"
 #include "models/services/services.hpp"
 #include "models/topology/topology.hpp"
-#include "models/world/detail/member_step.hpp"
 #include "models/world/detail/in_sync_rules.hpp"
-#include "sim/base/id.hpp"
-#include "sim/base/law.hpp"
-#include "sim/base/time.hpp"
+#include "models/world/detail/member_step.hpp"
 
 namespace nines::world {
 
@@ -188,7 +188,7 @@ struct BackupRestore {
   Duration noticed{0};      // From a mistake that destroys the data until somebody notices it. Backups go on meanwhile.
 };
 
-// How people force the surviving replicas back into service when a majority has lost its disks (models/world/procedures/procedure_last_replica.cpp).
+// How people force the surviving replicas back into service when a majority has lost its disks (sim/engine/cluster/procedures/procedure_last_replica.cpp).
 struct LastReplica {
   std::uint16_t cluster = 0;
   failure::Shift shift;  // When somebody is there who may decide.

@@ -4,10 +4,10 @@
 #include <cmath>
 #include <map>
 
+#include "models/base/check.hpp"
+#include "models/base/hash.hpp"
 #include "models/world/in_sync/layout.hpp"
 #include "models/world/starts.hpp"
-#include "sim/base/check.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::world {
 

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
+#include "models/base/random.hpp"
 #include "models/raft/types.hpp"
 #include "models/services/watch.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
 #include "models/world/site.hpp"
 #include "models/world/stream_key.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::world {
 

@@ -2,10 +2,10 @@
 // long messages and writes take.
 #pragma once
 
+#include "models/base/time.hpp"
 #include "models/raft/profile.hpp"
 #include "models/world/around.hpp"
 #include "models/world/plan.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 

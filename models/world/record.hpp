@@ -5,10 +5,10 @@
 #include <memory>
 #include <vector>
 
+#include "models/base/id.hpp"
+#include "models/base/time.hpp"
 #include "models/failure/change.hpp"
 #include "models/services/capability_outage.hpp"
-#include "sim/base/id.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 
@@ -178,7 +178,7 @@ struct StepOutcome {
   Refusal refusal = Refusal::none;
 };
 
-// One step of a procedure. scenarios/incident/step_words.cpp has the words for each.
+// One step of a procedure. sim/commands/incident/step_words.cpp has the words for each.
 struct Step {
   enum class Of : std::uint8_t { failover, restore, last_replica, replacement, scale };
   enum class What : std::uint8_t {

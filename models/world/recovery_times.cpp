@@ -4,8 +4,8 @@
 #include <array>
 #include <cmath>
 
+#include "models/base/law_grid.hpp"
 #include "models/world/starts.hpp"
-#include "sim/base/law_grid.hpp"
 
 namespace nines::world {
 namespace {

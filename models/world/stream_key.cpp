@@ -1,6 +1,6 @@
 #include "models/world/stream_key.hpp"
 
-#include "sim/base/hash.hpp"
+#include "models/base/hash.hpp"
 
 namespace nines::world {
 

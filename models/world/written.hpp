@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/time.hpp"
 #include "models/raft/types.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/result.hpp"
+#include "models/base/result.hpp"
 
 namespace nines::api {
 

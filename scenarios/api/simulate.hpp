@@ -11,12 +11,12 @@
 #include <utility>
 #include <vector>
 
+#include "models/base/random.hpp"
 #include "models/failure/change.hpp"
 #include "models/failure/mode.hpp"
 #include "models/world/record.hpp"
 #include "models/world/stream_key.hpp"
 #include "scenarios/api/nines.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::api {
 

@@ -2,5 +2,5 @@
 # FetchContent or add_subdirectory. ninesConfig.cmake defines them for those that use an installed package.
 set(NINES_ALIASES api analysis run world)
 foreach(name ${NINES_ALIASES})
-  add_library(nines::${name} ALIAS scenarios_api)
+  add_library(nines::${name} ALIAS sim_api)
 endforeach()

@@ -23,11 +23,11 @@ install(FILES LICENSE DESTINATION ${doc}/nines RENAME copyright COMPONENT cli)
 install(FILES README.md CHANGELOG.md DESTINATION ${doc}/nines COMPONENT cli)
 # The pages keep their folders from the source tree, so that links between them work.
 install(DIRECTORY scenarios/guide scenarios/ci DESTINATION ${doc}/nines/scenarios COMPONENT cli)
-foreach(folder bench models models/world analysis tests tests/real/catch_up tests/real/members tests/reference/coverage scenarios/catalog scenarios/library
-               models/workload analysis/exact analysis/rare analysis/stats scenarios/compare scenarios/import scenarios/run)
+foreach(folder bench models sim sim/engine/cluster sim/sampling analysis tests tests/real/catch_up tests/real/members tests/reference/coverage scenarios/catalog scenarios/library
+               models/workload analysis/exact analysis/rare analysis/stats sim/commands/compare scenarios/reader/import sim/run)
   install(FILES ${folder}/README.md DESTINATION ${doc}/nines/${folder} COMPONENT cli)
 endforeach()
-install(FILES scenarios/cli/main.cpp DESTINATION ${doc}/nines/scenarios/cli COMPONENT cli)  # README.md links to it.
+install(FILES sim/main.cpp DESTINATION ${doc}/nines/sim COMPONENT cli)  # README.md links to it.
 install(FILES scenarios/schema/scenario.schema.json DESTINATION ${CMAKE_INSTALL_DATADIR}/nines COMPONENT cli)
 install(DIRECTORY scenarios/catalog/census DESTINATION ${doc}/nines/scenarios/catalog COMPONENT cli PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY scenarios/library DESTINATION ${doc}/nines COMPONENT cli)

@@ -67,8 +67,8 @@ endfunction()
 # nines_fast_first(PROGRAM) links the simulation and the solvers before all other code. If several files contain the same inline function, the linker
 # keeps the first copy. The copies in readers, commands and tests are hardly optimised.
 function(nines_fast_first program)
-  foreach(library sim_base sim_kernel models_topology models_raft models_failure models_broker models_services models_workload models_world
-          analysis_stats analysis_exact analysis_load analysis_rare)
+  foreach(library models_base models_topology models_raft models_failure models_broker models_services models_workload models_world
+          sim_engine_cluster sim_engine_requests sim_sampling analysis_stats analysis_exact analysis_load analysis_rare)
     target_sources(${program} PRIVATE $<TARGET_OBJECTS:${library}>)
   endforeach()
 endfunction()

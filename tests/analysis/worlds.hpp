@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "models/base/random.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::analysis::test {
 

@@ -41,7 +41,7 @@ cat >"$scratch/project/votes.cpp" <<'CPP'
 #include <cstdio>
 
 #include "models/quorum/quorum.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 int main() {
   constexpr int members = 5, draws = 100'000;

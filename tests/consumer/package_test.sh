@@ -32,8 +32,8 @@ for path in bin/nines share/man/man1/nines.1.gz share/man/man1/nines-run.1.gz sh
   share/doc/nines/library/camunda-three-zones.yaml share/nines/scenario.schema.json lib/python3/dist-packages/nines/py.typed \
   share/doc/nines/analysis/notebooks/sweep.ipynb share/doc/nines/scenarios/catalog/faults/public-cloud.yaml \
   share/doc/nines/tests/reference/etcd/n5_kill.csv share/doc/nines/tests/reference/raft_paper/figure16.csv; do has cli $path; done
-for path in include/nines/sim/base/time.hpp include/nines/models/raft/core.hpp include/nines/scenarios/api/simulate.hpp lib/nines/libmodels_world.a \
-  lib/nines/libscenarios_run.a lib/cmake/nines/ninesConfig.cmake lib/cmake/nines/ninesTargets.cmake share/doc/libnines-dev/copyright \
+for path in include/nines/models/base/time.hpp include/nines/models/raft/core.hpp include/nines/scenarios/api/simulate.hpp lib/nines/libmodels_world.a \
+  lib/nines/libsim_api.a lib/cmake/nines/ninesConfig.cmake lib/cmake/nines/ninesTargets.cmake share/doc/libnines-dev/copyright \
   share/doc/libnines-dev/examples/main.cpp; do has dev $path; done
 lacks cli /include/
 lacks cli '\.a$'

@@ -30,4 +30,4 @@ grep -q "of downtime a year" "$scratch/out" || { echo "FAILED: another answer th
 [ -s "$root/answer.h5" ] || { echo "FAILED: no result file"; exit 1; }
 chroot "$root" /nines/bin/nines run camunda-three-zones etcd-three-zones --method exact -q -o batch.csv -o batch.h5 >/dev/null
 grep -q etcd-three-zones "$root/batch.csv" && [ -s "$root/batch.h5" ] || { echo "FAILED: no results of the batch"; exit 1; }
-python3 -B "$NINES_SOURCE_DIR/tests/scenarios/serve/packed.py" chroot "$root" /nines/bin/nines || { echo "FAILED: the packed program does not serve"; exit 1; }
+python3 -B "$NINES_SOURCE_DIR/tests/sim/server/packed.py" chroot "$root" /nines/bin/nines || { echo "FAILED: the packed program does not serve"; exit 1; }

@@ -18,7 +18,7 @@ works() {
   "$@" run camunda-three-zones --method exact -o answer.h5 >out || fail "$* does not run"
   grep -q "of downtime a year" out || fail "$* gives no answer"
   "$@" report answer.h5 -o answer.html >out || fail "$* cannot read its result"
-  python3 -B "$NINES_SOURCE_DIR/tests/scenarios/serve/packed.py" "$@" || fail "$* does not serve"
+  python3 -B "$NINES_SOURCE_DIR/tests/sim/server/packed.py" "$@" || fail "$* does not serve"
 }
 
 mkdir oldest

@@ -7,7 +7,7 @@ endif()
 add_custom_target(fuzzers)
 
 # The code under test reports its coverage; without it the fuzzer is blind.
-foreach(library scenarios_schema scenarios_import models_broker models_topology sim_base)
+foreach(library scenarios_reader_logs scenarios_reader_schema scenarios_reader_import models_broker models_topology models_base)
   target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link)
 endforeach()
 
@@ -18,9 +18,9 @@ function(nines_fuzzer name)
   target_link_options(${name} PRIVATE -fsanitize=fuzzer)
   add_dependencies(fuzzers ${name})
 endfunction()
-nines_fuzzer(read_scenario_fuzzer scenarios_schema)
-nines_fuzzer(import_fuzzer scenarios_import)
-nines_fuzzer(log_fuzzer scenarios_import)
+nines_fuzzer(read_scenario_fuzzer scenarios_reader_schema)
+nines_fuzzer(import_fuzzer scenarios_reader_import)
+nines_fuzzer(log_fuzzer scenarios_reader_import)
 
 # Seeds are the committed corpus and what other tests have of the kind; new inputs go to a folder of the build.
 function(nines_fuzz_test name fuzzer dictionary)
@@ -34,8 +34,8 @@ function(nines_fuzz_test name fuzzer dictionary)
   set_tests_properties(fuzz.${name} PROPERTIES TIMEOUT ${limit})
 endfunction()
 nines_fuzz_test(read_scenario read_scenario_fuzzer scenario.dict ${CMAKE_CURRENT_SOURCE_DIR}/corpus ${PROJECT_SOURCE_DIR}/scenarios/library
-                ${PROJECT_SOURCE_DIR}/tests/scenarios/schema/malformed)
-nines_fuzz_test(import import_fuzzer import.dict ${CMAKE_CURRENT_SOURCE_DIR}/imports ${PROJECT_SOURCE_DIR}/tests/scenarios/import/kubectl)
+                ${PROJECT_SOURCE_DIR}/tests/scenarios/reader/schema/malformed)
+nines_fuzz_test(import import_fuzzer import.dict ${CMAKE_CURRENT_SOURCE_DIR}/imports ${PROJECT_SOURCE_DIR}/tests/scenarios/reader/import/kubectl)
 # The following tests get a fifth of the time each.
 math(EXPR NINES_FUZZ_SECONDS "(${NINES_FUZZ_SECONDS} + 4) / 5")
 nines_fuzz_test(log log_fuzzer log.dict ${CMAKE_CURRENT_SOURCE_DIR}/logs)

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/schema/scenario.hpp"
+#include "scenarios/reader/schema/scenario.hpp"
 #include "tests/support/source_path.hpp"
 
 namespace nines::scenarios {

@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/import/bpmn/bpmn.hpp"
-#include "scenarios/import/forms.hpp"
-#include "scenarios/import/kubernetes/kubectl.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/import/bpmn/bpmn.hpp"
+#include "scenarios/reader/import/forms.hpp"
+#include "scenarios/reader/import/kubernetes/kubectl.hpp"
 #include "tests/fuzz/catalogs.hpp"
 
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/import/fit/fit_log.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/import/fit/fit_log.hpp"
 #include "tests/fuzz/catalogs.hpp"
 #include "tests/scenarios/incidents.hpp"
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/schema/scenario.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/schema/scenario.hpp"
 #include "tests/fuzz/catalogs.hpp"
 
 namespace {

@@ -1,6 +1,6 @@
 #include "tests/golden/story.hpp"
 
-#include "scenarios/fuzz/story.hpp"
+#include "sim/commands/fuzz/story.hpp"
 
 namespace nines::golden {
 

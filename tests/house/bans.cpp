@@ -24,26 +24,9 @@ struct Ban {
 
 LinePattern pattern(const std::string& text) { return LinePattern::compile(text); }
 
-const std::vector<std::string> below_scenarios = {"sim", "models", "analysis"};
 const std::vector<std::string> all_layers = {"sim", "models", "analysis", "scenarios"};
-const std::vector<std::string> commands = {"scenarios/advise", "scenarios/explain", "scenarios/compare", "scenarios/report",
-                                           "scenarios/cli",    "scenarios/api",     "scenarios/serve"};
-const std::vector<std::string> users_of_profiles = {"sim",
-                                                    "models",
-                                                    "analysis",
-                                                    "scenarios/advise",
-                                                    "scenarios/api",
-                                                    "scenarios/catalog",
-                                                    "scenarios/cli",
-                                                    "scenarios/compare",
-                                                    "scenarios/explain",
-                                                    "scenarios/fuzz",
-                                                    "scenarios/incident",
-                                                    "scenarios/report",
-                                                    "scenarios/run",
-                                                    "scenarios/schema",
-                                                    "scenarios/serve",
-                                                    "scenarios/sweep"};
+const std::vector<std::string> commands = {
+    "sim/commands/advise", "sim/commands/explain", "sim/commands/compare", "sim/commands/report", "sim/cli", "sim/api/nines.cpp", "sim/server"};
 
 // A pattern is joined from two parts if it would otherwise match its own text.
 std::string joined(const char* a, const char* b) { return std::string(a) + b; }
@@ -59,8 +42,8 @@ LinePattern absolute_path() {
 // The paths in these files lead into a container, a chroot, a YAML document or an HDF5 file, so they are the same on every machine.
 const std::vector<std::string> with_inner_paths = {
     "scenarios/catalog/changes/gate.yaml",
-    "scenarios/compare/files",
-    "scenarios/import/products",
+    "sim/commands/compare/files",
+    "scenarios/reader/import/products",
     "tests/consumer/portable_test.sh",
     "tests/consumer/released_archive.sh",
     "tests/fuzz/forms/products",
@@ -68,42 +51,43 @@ const std::vector<std::string> with_inner_paths = {
     "tests/real/kustomize_parity_test.py",
     "tests/real/properties",
     "tests/released",
-    "tests/scenarios/cli/gate_outline_test.py",
-    "tests/scenarios/cli/product_rules_test.py",
-    "tests/scenarios/compare/store_steps_test.cpp",
-    "tests/scenarios/import/facts_test.py",
-    "tests/scenarios/import/gitops_test.py",
-    "tests/scenarios/import/split_files_test.py",
-    "tests/scenarios/import/stored_data_test.py",
+    "tests/sim/cli/gate_outline_test.py",
+    "tests/sim/cli/product_rules_test.py",
+    "tests/sim/commands/compare/store_steps_test.cpp",
+    "tests/scenarios/reader/import/facts_test.py",
+    "tests/scenarios/reader/import/gitops_test.py",
+    "tests/scenarios/reader/import/split_files_test.py",
+    "tests/scenarios/reader/import/stored_data_test.py",
 };
 
 const std::vector<Ban>& bans() {
   static const std::vector<Ban> list = {
-      {below_scenarios, Look::code,
+      {deterministic_folders, Look::code,
        pattern(R"(\b(system_clock|steady_clock|high_resolution_clock|file_clock|gettimeofday|clock_gettime|localtime\w*|gmtime\w*)\b|\b(std::)?time\s*\(\s*(0|NULL|nullptr|&))"),
        "reads the wall clock: time arrives as an argument"},
-      {below_scenarios, Look::code, pattern(R"(\brandom_device\b|\bmt19937(_64)?\b|\bdefault_random_engine\b|\bstd::\w+_distribution\b|\bs?rand\s*\(|\bstd::shuffle\b)"),
+      {deterministic_folders, Look::code,
+       pattern(R"(\brandom_device\b|\bmt19937(_64)?\b|\bdefault_random_engine\b|\bstd::\w+_distribution\b|\bs?rand\s*\(|\bstd::shuffle\b)"),
        "randomness without a key: draw from a Stream"},
-      {below_scenarios, Look::code,
+      {deterministic_folders, Look::code,
        pattern(R"(\b(std::)?(jthread|async|mutex|atomic|atomic_\w+|condition_variable|future|promise)\s*[<(]|\bstd::(thread|jthread|mutex|async|atomic\w*)\b|\bthread_local\b|\bpthread_\w+)"),
-       "threads: parallelism belongs to scenarios/run"},
-      {below_scenarios, Look::code, pattern(R"(\bspdlog\b|\bstd::(cout|cerr|clog)\b|\b(f|v|vf)?printf\s*\(|\bputs\s*\()"),
+       "threads: parallelism belongs to sim/run"},
+      {deterministic_folders, Look::code, pattern(R"(\bspdlog\b|\bstd::(cout|cerr|clog)\b|\b(f|v|vf)?printf\s*\(|\bputs\s*\()"),
        "logs: results are returned"},
-      {below_scenarios, Look::code, pattern(R"(\bstd::(unordered_)?(map|set)\s*<\s*(const\s+)?[\w:]+\s*\*)"), "a pointer is used as a key"},
-      {below_scenarios, Look::code, pattern(R"(\bgetenv\b)"), "reads the environment"},
+      {deterministic_folders, Look::code, pattern(R"(\bstd::(unordered_)?(map|set)\s*<\s*(const\s+)?[\w:]+\s*\*)"), "a pointer is used as a key"},
+      {deterministic_folders, Look::code, pattern(R"(\bgetenv\b)"), "reads the environment"},
       // The exception is the key of a cache.
-      {{"models/world", "analysis"},
+      {{"models/world", "analysis", "sim/engine/cluster", "sim/sampling"},
        Look::code,
        pattern(R"((\.|->|Rules::)(retries|resends|keep_alive)\b)"),
        "decides what clients do: ask clients::respond()",
        {"analysis/exact/kind.cpp"}},
-      {{"sim/kernel"},
+      {{"sim/engine/kernel"},
        Look::code,
        pattern(R"(\bstd::function\b|\bvirtual\b|\bshared_ptr\b|\bmake_shared\b)"),
        "no std::function, virtual or shared_ptr on the path of events"},
       {commands, Look::code, pattern(R"(\b(model_of|QuorumSolver|world::simulate|workload::capacity|latency_at)\b)"),
        "a command computes a figure: read it from the Evaluation"},
-      {{"scenarios/advise", "scenarios/explain", "scenarios/compare", "scenarios/report", "scenarios/serve"},
+      {{"sim/commands/advise", "sim/commands/explain", "sim/commands/compare", "sim/commands/report", "sim/server"},
        Look::code,
        pattern(R"(\bquorum::majority\b|\beffect\s*[=!]=|([=!]=|\bcase)\s*(failure::)?Effect::|\busing\s+enum\s+(failure::)?Effect\b)"),
        "a command decides what a fault does: ask world::Consequences or failure::traits()"},
@@ -112,21 +96,21 @@ const std::vector<Ban>& bans() {
        Look::code,
        pattern(R"(\b(method|what|because|how|why|provenance)\.(starts_with|ends_with|r?find)\()"),
        "parses a sentence: store the fact as a value",
-       {"analysis/export/stored_values.cpp", "scenarios/schema/basis_text.cpp"}},
+       {"analysis/export/stored_values.cpp", "scenarios/reader/schema/basis_text.cpp"}},
       // The import recognises products by the names of their images and charts, so it may look for those.
-      {users_of_profiles,
+      {all_layers,
        Look::text,
        pattern(R"re(\bprofile(\.name|_name|->text)?(\.(starts_with|ends_with|r?find|compare)\(|\s*[=!]=\s*"))re"
                R"re(|((starts_with|r?find)\(|[=!]= )"(zeebe|camunda|etcd|kafka|redpanda|nats|rabbitmq|consul|tikv|cockroach))re"),
        "reads a rule from a profile's name: add a key to the section 'product' of the profiles",
-       {"scenarios/catalog/reader/older_profiles.cpp"}},
+       {"scenarios/reader/catalog/older_profiles.cpp", "scenarios/reader/import"}},
       {all_layers, Look::code, pattern(R"(\busing\s+namespace\s+(?!std::chrono_literals|std::string_view_literals|std::literals))"),
        "using namespace"},
       {all_layers, Look::code, pattern(R"(\bstd::views\b|\bstd::ranges::views\b|\bsource_location\b)"), "clang-tidy 14 cannot read this"},
       {all_layers, Look::text, pattern(R"(\b(TODO|FIXME|XXX)\b)"), "an unfinished thought"},
       {{}, Look::text, absolute_path(), "an absolute path: make it relative, or take it from the environment", with_inner_paths},
       // This ban also covers the files with inner paths. The exception names the default folder of NATS in its container.
-      {{}, Look::text, pattern(R"((^|[^\w.$}])/(home|root|Users|tmp)/)"), "names a home or temporary folder", {"scenarios/import/products/rules.cpp"}},
+      {{}, Look::text, pattern(R"((^|[^\w.$}])/(home|root|Users|tmp)/)"), "names a home or temporary folder", {"scenarios/reader/import/products/rules.cpp"}},
       {{},
        Look::text,
        pattern(joined("(\\.\\./|\\b)sha", "red/(DESIGN|CONVENTIONS|facts|data|peers|peer-data|seed|hooks)")),
@@ -284,7 +268,7 @@ Findings ban_findings(const Tree& tree) {
     if (path.ends_with(".hpp") && text.find("#pragma once") == std::string::npos) findings.push_back({path, 1, "a header without #pragma once"});
     if (code.find("fmt::join(") != std::string::npos && text.find("#include <fmt/ranges.h>") == std::string::npos)
       findings.push_back({path, 1, "fmt::join needs <fmt/ranges.h> since fmt 11"});
-    if (std::none_of(below_scenarios.begin(), below_scenarios.end(), [&file = path](const std::string& f) { return is_below(file, f); })) continue;
+    if (!is_deterministic(path)) continue;
     for (Finding& f : global_findings(path, code)) findings.push_back(std::move(f));
     const auto header = tree.find(path.substr(0, path.size() - 4) + ".hpp");
     const std::string beside = path.ends_with(".cpp") && header != tree.end() ? code_of(header->second) : std::string();

@@ -29,10 +29,10 @@ TEST(Bans, NoCodeParsesASentence) {
 TEST(Bans, NoCodeReadsARuleFromTheNameOfAProfile) {
   for (const char* test : {R"(cluster.profile.name.starts_with(family))", R"(needs.profile == "x")", R"(name.starts_with("zeebe-"))"}) {
     const std::string code = std::string("bool f() { return ") + test + "; }\n";
-    EXPECT_EQ(found("scenarios/advise/a.cpp", code), 1u) << test;
-    EXPECT_EQ(found("scenarios/catalog/reader/older_profiles.cpp", code), 0u) << test;
+    EXPECT_EQ(found("sim/commands/advise/a.cpp", code), 1u) << test;
+    EXPECT_EQ(found("scenarios/reader/catalog/older_profiles.cpp", code), 0u) << test;
   }
-  EXPECT_EQ(found("scenarios/run/a.cpp", "bool f() { return entry.profile.name == name; }"), 0u);
+  EXPECT_EQ(found("sim/run/a.cpp", "bool f() { return entry.profile.name == name; }"), 0u);
 }
 
 // Others ask what they need to know: WriteRule, the controllers, or the product.
@@ -53,8 +53,8 @@ TEST(Bans, FewFilesOutsideItsFoldersAskForKafka) {
 TEST(Bans, CommandsDoNotDecideWhatAFaultDoes) {
   for (const char* test : {"up >= quorum::majority(all)", "mode.effect == wanted", "what != failure::Effect::stop"}) {
     const std::string code = std::string("bool f() { return ") + test + "; }\n";
-    for (const char* folder : {"explain", "compare", "report", "advise"})
-      EXPECT_EQ(found(std::string("scenarios/") + folder + "/a.cpp", code), 1U) << test;
+    for (const char* folder : {"commands/explain", "commands/compare", "commands/report", "commands/advise"})
+      EXPECT_EQ(found(std::string("sim/") + folder + "/a.cpp", code), 1U) << test;
     EXPECT_EQ(found("models/world/a.cpp", code), 0U) << test;
   }
 }
@@ -62,9 +62,9 @@ TEST(Bans, CommandsDoNotDecideWhatAFaultDoes) {
 TEST(Bans, CommandsNeitherSolveNorSimulate) {
   for (const char* call : {"analysis::model_of(w)", "analysis::QuorumSolver(m, 0)", "world::simulate(w, 1, 0)"}) {
     const std::string code = std::string("auto f() { return ") + call + "; }\n";
-    for (const char* folder : {"advise", "explain", "compare", "report", "cli"})
-      EXPECT_EQ(found(std::string("scenarios/") + folder + "/a.cpp", code), 1u);
-    EXPECT_EQ(found("scenarios/run/a.cpp", code), 0u);
+    for (const char* folder : {"commands/advise", "commands/explain", "commands/compare", "commands/report", "cli"})
+      EXPECT_EQ(found(std::string("sim/") + folder + "/a.cpp", code), 1u);
+    EXPECT_EQ(found("sim/run/a.cpp", code), 0u);
   }
 }
 
@@ -79,28 +79,28 @@ TEST(Bans, AViolationPlantedInOurTreeIsFoundWithItsLine) {
   EXPECT_EQ(found[0].line, 3);
 }
 
-TEST(Bans, NoWallClockBelowScenarios) {
-  EXPECT_EQ(found("sim/base/a.cpp", "auto t = [] { return std::chrono::steady_clock::now(); };"), 1u + 1u) << "the clock, and a global";
-  EXPECT_EQ(found("sim/base/a.cpp", "long f() { return time(nullptr); }"), 1u);
-  EXPECT_EQ(found("sim/base/a.cpp", "long f() { return sample_time(0); }"), 0u);
-  EXPECT_EQ(found("scenarios/run/a.cpp", "auto f() { return std::chrono::steady_clock::now(); }"), 0u);
+TEST(Bans, NoWallClockInDeterministicFolders) {
+  EXPECT_EQ(found("models/base/a.cpp", "auto t = [] { return std::chrono::steady_clock::now(); };"), 1u + 1u) << "the clock, and a global";
+  EXPECT_EQ(found("models/base/a.cpp", "long f() { return time(nullptr); }"), 1u);
+  EXPECT_EQ(found("models/base/a.cpp", "long f() { return sample_time(0); }"), 0u);
+  EXPECT_EQ(found("sim/run/a.cpp", "auto f() { return std::chrono::steady_clock::now(); }"), 0u);
 }
 
-TEST(Bans, NoUnkeyedRandomnessBelowScenarios) {
+TEST(Bans, NoUnkeyedRandomnessInDeterministicFolders) {
   EXPECT_EQ(found("models/raft/a.cpp", "int f() { return std::random_device{}(); }"), 1u);
   EXPECT_EQ(found("models/raft/a.cpp", "double f(G& g) { return std::normal_distribution<double>(0, 1)(g); }"), 1u);
   EXPECT_EQ(found("models/raft/a.cpp", "int f() { return rand(); }"), 1u);
   EXPECT_EQ(found("models/raft/a.cpp", "int f() { return operand(); }"), 0u);
 }
 
-TEST(Bans, NoThreadsBelowScenarios) {
+TEST(Bans, NoThreadsInDeterministicFolders) {
   EXPECT_EQ(found("analysis/stats/a.cpp", "void f() { std::thread t; }"), 1u);
   EXPECT_EQ(found("analysis/stats/a.cpp", "void f() { std::mutex m; }"), 1u);
   EXPECT_EQ(found("analysis/stats/a.hpp", "#pragma once\nstruct A { std::atomic<int> n; };"), 1u);
-  EXPECT_EQ(found("scenarios/run/a.cpp", "void f() { std::thread t; }"), 0u);
+  EXPECT_EQ(found("sim/run/a.cpp", "void f() { std::thread t; }"), 0u);
 }
 
-TEST(Bans, NoLogBelowScenarios) {
+TEST(Bans, NoLogInDeterministicFolders) {
   EXPECT_EQ(found("models/world/a.cpp", "void f() { std::cerr << 1; }"), 1u);
   EXPECT_EQ(found("models/world/a.cpp", "void f() { printf(\"x\"); }"), 1u);
   EXPECT_EQ(found("models/world/a.cpp", "void f() { snprintf(b, 1, \"x\"); }"), 0u);
@@ -111,35 +111,35 @@ TEST(Bans, NoPointerIsAKey) {
   EXPECT_EQ(found("models/world/a.cpp", "void f() { std::map<int, const Node*> m; }"), 0u);
 }
 
-TEST(Bans, NoGlobalsBelowScenarios) {
-  EXPECT_EQ(found("sim/base/a.cpp", "namespace nines {\nint counter = 0;\n}"), 1u);
-  EXPECT_EQ(found("sim/base/a.cpp", "namespace nines {\nstd::vector<int> counters;\n}"), 1u);
-  EXPECT_EQ(found("sim/base/a.cpp", "namespace {\nstd::map<int, double> cache{{1, 2.0}};\n}"), 1u);
-  EXPECT_EQ(found("sim/base/a.cpp", "int f() { static int calls = 0; return ++calls; }"), 1u);
-  EXPECT_EQ(found("sim/base/a.cpp", "std::size_t size = std::size_t{4} << 20;"), 1u);
-  EXPECT_EQ(found("sim/base/a.cpp", "int f() { static std::vector<int> seen{1, 2}; return seen[0]; }"), 1u);
-  EXPECT_EQ(found("sim/base/a.hpp", "#pragma once\nstruct A { inline static int count = 0; int member = 0; };"), 1u);
+TEST(Bans, NoGlobalsInDeterministicFolders) {
+  EXPECT_EQ(found("models/base/a.cpp", "namespace nines {\nint counter = 0;\n}"), 1u);
+  EXPECT_EQ(found("models/base/a.cpp", "namespace nines {\nstd::vector<int> counters;\n}"), 1u);
+  EXPECT_EQ(found("models/base/a.cpp", "namespace {\nstd::map<int, double> cache{{1, 2.0}};\n}"), 1u);
+  EXPECT_EQ(found("models/base/a.cpp", "int f() { static int calls = 0; return ++calls; }"), 1u);
+  EXPECT_EQ(found("models/base/a.cpp", "std::size_t size = std::size_t{4} << 20;"), 1u);
+  EXPECT_EQ(found("models/base/a.cpp", "int f() { static std::vector<int> seen{1, 2}; return seen[0]; }"), 1u);
+  EXPECT_EQ(found("models/base/a.hpp", "#pragma once\nstruct A { inline static int count = 0; int member = 0; };"), 1u);
 }
 
 TEST(Bans, ConstantsFunctionsAndTypesAreNoGlobals) {
   EXPECT_EQ(
-      found("sim/base/a.cpp", "inline constexpr int limit = 3;\nconst std::vector<int> table = {1, 2};\nconst std::map<int, int> more{{1, 2}};"), 0u);
+      found("models/base/a.cpp", "inline constexpr int limit = 3;\nconst std::vector<int> table = {1, 2};\nconst std::map<int, int> more{{1, 2}};"), 0u);
   EXPECT_EQ(
-      found("sim/base/a.cpp", "int f(int a);\ntemplate <class T> struct B { T b; };\nusing C = B<int>;\nenum class D : int { a, b };\nclass E;"), 0u);
-  EXPECT_EQ(found("sim/base/a.cpp", "int f() { static const int table[] = {1, 2}; int local = 0; return table[0] + local; }"), 0u);
-  EXPECT_EQ(found("sim/base/a.hpp",
+      found("models/base/a.cpp", "int f(int a);\ntemplate <class T> struct B { T b; };\nusing C = B<int>;\nenum class D : int { a, b };\nclass E;"), 0u);
+  EXPECT_EQ(found("models/base/a.cpp", "int f() { static const int table[] = {1, 2}; int local = 0; return table[0] + local; }"), 0u);
+  EXPECT_EQ(found("models/base/a.hpp",
                   "#pragma once\nstruct A { static A make(int a = 1); static constexpr int one = 1; };\nconstexpr auto x = [] { return 1; };"),
             0u);
   EXPECT_EQ(
       found(
-          "sim/base/a.cpp",
+          "models/base/a.cpp",
           "constexpr std::size_t size = std::size_t{4} << 20;\nconst auto f = [] { int local = 1; return local; };\nint g(int a = 1) { return a; }"),
       0u);
   EXPECT_EQ(
-      found("sim/base/a.cpp",
+      found("models/base/a.cpp",
             "template <class T = int> struct F { T member = 0; };\nstruct G { int member{1}; } const g;\nvoid h() { if (int a = 1; a) { a = 2; } }"),
       0u);
-  EXPECT_EQ(found("sim/base/a.cpp", "A::A(int a) : b_(a), c_{a} {}\nbool A::operator==(const A&) const = default;"), 0u);
+  EXPECT_EQ(found("models/base/a.cpp", "A::A(int a) : b_(a), c_{a} {}\nbool A::operator==(const A&) const = default;"), 0u);
 }
 
 TEST(Bans, NoOrderOfAnUnorderedContainerLeaks) {
@@ -152,7 +152,8 @@ TEST(Bans, NoOrderOfAnUnorderedContainerLeaks) {
 }
 
 TEST(Bans, NoDispatchOnThePathOfEvents) {
-  EXPECT_EQ(found("sim/kernel/a.hpp", "#pragma once\nstruct A {\n  virtual void f();\n  std::function<void()> g;\n  std::shared_ptr<int> h;\n};"), 3u);
+  EXPECT_EQ(
+      found("sim/engine/kernel/a.hpp", "#pragma once\nstruct A {\n  virtual void f();\n  std::function<void()> g;\n  std::shared_ptr<int> h;\n};"), 3u);
   EXPECT_EQ(found("models/world/a.hpp", "#pragma once\nstruct A { std::function<void()> g; };"), 0u);
 }
 
@@ -165,7 +166,7 @@ TEST(Bans, NoAbsolutePathWhateverItsFoldersAreCalled) {
   EXPECT_EQ(found("README.md", "see D:" + std::string("\\projects")), 1U);
   for (const char* text : {"/usr/bin/python3 >/dev/null", "GET /api/design", R"("$source"/tests/run.sh)", "/Downtime/.test(text)"})
     EXPECT_EQ(found("scenarios/demo.sh", text), 0U) << text;
-  EXPECT_EQ(found("scenarios/import/products/a.cpp", "// " + root + "vault/data"), 0U);
+  EXPECT_EQ(found("scenarios/reader/import/products/a.cpp", "// " + root + "vault/data"), 0U);
 }
 
 TEST(Bans, NoPathOfAMachineAnywhere) {
@@ -179,8 +180,8 @@ TEST(Bans, NoPathOfAMachineAnywhere) {
 }
 
 TEST(Bans, WhatIsOnlySaidIsNotDone) {
-  EXPECT_EQ(found("sim/base/a.cpp", "// Unlike std::mutex, rand() or system_clock.\nconst char* const text = \"std::thread\";"), 0u);
-  EXPECT_EQ(found("sim/base/a.cpp", "const int n = 1'000'000; /* std::thread */ const char c = '\"'; const auto r = R\"(std::mutex)\";"), 0u);
+  EXPECT_EQ(found("models/base/a.cpp", "// Unlike std::mutex, rand() or system_clock.\nconst char* const text = \"std::thread\";"), 0u);
+  EXPECT_EQ(found("models/base/a.cpp", "const int n = 1'000'000; /* std::thread */ const char c = '\"'; const auto r = R\"(std::mutex)\";"), 0u);
 }
 
 TEST(Bans, JoinComesFromItsOwnHeader) {
@@ -188,7 +189,7 @@ TEST(Bans, JoinComesFromItsOwnHeader) {
   EXPECT_EQ(found("scenarios/a.cpp", "#include <fmt/ranges.h>\nvoid f() { fmt::join(a, b); }"), 0u);
 }
 
-TEST(Bans, AHeaderIsReadOnce) { EXPECT_EQ(found("sim/base/a.hpp", "struct A {};"), 1u); }
+TEST(Bans, AHeaderIsReadOnce) { EXPECT_EQ(found("models/base/a.hpp", "struct A {};"), 1u); }
 
 }  // namespace bans_test
 }  // namespace nines::house

@@ -9,10 +9,9 @@
 namespace nines::house {
 namespace {
 
-// The layers from bottom to top. Folders in the same row must not include each other.
+// The layers from bottom to top: models, analysis, scenarios, sim. Folders in the same row must not include each other.
 const std::vector<std::vector<std::string>> layers = {
-    {"sim/base"},
-    {"sim/kernel"},
+    {"models/base"},
     {"models/quorum", "models/topology", "models/cost", "models/clients"},
     {"models/raft", "models/failure"},
     {"models/broker", "models/workload", "models/services", "models/platform"},
@@ -23,18 +22,23 @@ const std::vector<std::vector<std::string>> layers = {
     {"analysis/why"},
     {"analysis/export", "analysis/choose"},
     {"analysis/report"},
-    {"scenarios/parallel", "scenarios/text"},
-    {"scenarios/catalog"},
-    {"scenarios/schema"},
-    {"scenarios/run"},
-    {"scenarios/explain", "scenarios/incident", "scenarios/import", "scenarios/fuzz"},
-    {"scenarios/compare"},
-    {"scenarios/sweep"},
-    {"scenarios/advise"},
-    {"scenarios/report"},
-    {"scenarios/serve"},
-    {"scenarios/cli", "scenarios/api"},
-    {"scenarios/web"},
+    {"scenarios/reader/text"},
+    {"scenarios/reader/logs", "scenarios/reader/catalog"},
+    {"scenarios/reader/schema"},
+    {"scenarios/reader/translate"},
+    {"scenarios/reader/import"},
+    {"scenarios/api"},
+    {"sim/parallel", "sim/engine/kernel"},
+    {"sim/engine/cluster", "sim/engine/requests"},
+    {"sim/sampling"},
+    {"sim/run"},
+    {"sim/commands/compare", "sim/commands/explain", "sim/commands/incident", "sim/commands/fuzz"},
+    {"sim/commands/sweep"},
+    {"sim/commands/advise"},
+    {"sim/commands/report"},
+    {"sim/server"},
+    {"sim/cli", "sim/api"},
+    {"sim/wasm", "sim/main.cpp"},
 };
 
 // Subfolders that are layers too, each with the others of its parent that it may include. It includes no file of the parent itself. Other subfolders
@@ -44,57 +48,54 @@ struct InnerLayer {
   std::vector<std::string> below;
 };
 const std::vector<InnerLayer> inner_layers = {
-    {"scenarios/schema/logs", {}},
-    {"scenarios/import/bpmn", {}},
-    {"scenarios/import/fit", {}},
-    {"scenarios/run/translate", {}},
-    {"scenarios/run/source", {"scenarios/run/translate"}},
-    {"scenarios/run/bill", {"scenarios/run/translate"}},
-    {"scenarios/run/figures", {"scenarios/run/translate", "scenarios/run/source", "scenarios/run/bill"}},
+    {"scenarios/reader/import/bpmn", {}},
+    {"scenarios/reader/import/fit", {}},
+    {"sim/run/source", {}},
+    {"sim/run/bill", {}},
+    {"sim/run/figures", {"sim/run/source", "sim/run/bill"}},
 };
 
 // The folders in which a library may be included. Include paths of the library begin with `prefix`. Only tests/ and bench/ may include libraries that
-// are not listed here.
+// are not listed here. "sim" does not include the engine and the sampling.
 struct Library {
   std::string prefix;
   std::vector<std::string> folders;
 };
 const std::vector<Library> libraries = {
-    {"Random123/", {"sim"}},
-    {"boost/random/", {"sim"}},
-    {"boost/math/", {"sim", "analysis"}},       // Quantiles and tail probabilities of the gamma and beta distributions.
-    {"boost/multiprecision/", {"analysis"}},    // Sums of large terms that nearly cancel.
-    {"boost/algorithm/hex.hpp", {"analysis"}},  // Attached files that are not UTF-8.
-    {"tl/", {"sim"}},
+    {"Random123/", {"models/base"}},
+    {"boost/random/", {"models/base"}},
+    {"boost/math/", {"models/base", "analysis"}},  // Quantiles and tail probabilities of the gamma and beta distributions.
+    {"boost/multiprecision/", {"analysis"}},       // Sums of large terms that nearly cancel.
+    {"boost/algorithm/hex.hpp", {"analysis"}},     // Attached files that are not UTF-8.
+    {"tl/", {"models/base"}},
     {"boost/graph/", {"models"}},
     {"boost/property_map/", {"models"}},  // Part of Boost.Graph's interface.
     {"Eigen/", {"analysis"}},
     {"hdf5", {"analysis"}},
     {"H5", {"analysis"}},
-    {"nlohmann/", {"analysis", "scenarios"}},
+    {"nlohmann/", {"analysis", "scenarios", "sim"}},
     {"yaml-cpp/", {"scenarios"}},
     {"pugixml.hpp", {"scenarios"}},
-    {"boost/algorithm/string/", {"scenarios"}},
-    {"boost/asio", {"scenarios"}},
-    {"boost/beast/", {"scenarios/serve"}},
-    {"boost/crc.hpp", {"scenarios"}},  // Checksums of journals.
-    {"boost/uuid/", {"scenarios"}},    // SHA-1 of whole files.
-    {"boost/program_options", {"scenarios"}},
-    {"boost/mpi", {"scenarios"}},
-    {"spdlog/", {"scenarios"}},
-    {"fmt/", {"scenarios", "analysis/report"}},
+    {"boost/algorithm/string/", {"scenarios", "sim"}},
+    {"boost/asio", {"sim"}},
+    {"boost/beast/", {"sim/server"}},
+    {"boost/crc.hpp", {"sim"}},      // Checksums of journals.
+    {"boost/uuid/", {"scenarios"}},  // SHA-1 of whole files.
+    {"boost/program_options", {"sim"}},
+    {"boost/mpi", {"sim"}},
+    {"spdlog/", {"sim"}},
+    {"fmt/", {"scenarios", "sim", "analysis/report"}},
 };
 
-// Headers of the operating system. Only scenarios/ and analysis/export/, which writes files, may include them.
+// Headers of the operating system. Of the deterministic folders, only analysis/export/ may include them, because it writes files.
 bool is_system_header(const std::string& header) {
   return header.ends_with(".h") && (header.find('/') == std::string::npos || header.starts_with("sys/") || header.starts_with("arpa/"));
 }
 bool is_standard_header(const std::string& header) { return header.find_first_of("/.") == std::string::npos; }
 
-// Standard headers for threads, clocks, unkeyed randomness and logging. The layers below scenarios/ must not include them.
-const std::set<std::string> banned_below_scenarios = {"thread",    "mutex",   "shared_mutex", "future",    "condition_variable",
-                                                      "semaphore", "barrier", "latch",        "atomic",    "iostream",
-                                                      "random",    "ctime",   "stop_token",   "syncstream"};
+// Standard headers for threads, clocks, unkeyed randomness and logging. The deterministic folders must not include them.
+const std::set<std::string> nondeterministic = {"thread", "mutex",    "shared_mutex", "future", "condition_variable", "semaphore", "barrier", "latch",
+                                                "atomic", "iostream", "random",       "ctime",  "stop_token",         "syncstream"};
 
 std::optional<std::size_t> layer_of(const std::string& folder) {
   for (std::size_t i = 0; i < layers.size(); ++i) {
@@ -103,11 +104,12 @@ std::optional<std::size_t> layer_of(const std::string& folder) {
   return std::nullopt;
 }
 
-// The first two folders of a path: "models/raft" for "models/raft/core/log.hpp". Empty if the path has fewer.
+// The entry of `layers` that holds a path: "models/raft" for "models/raft/core/log.hpp". Empty if there is none.
 std::string folder_of(const std::string& path) {
-  const std::size_t first = path.find('/');
-  const std::size_t second = first == std::string::npos ? first : path.find('/', first + 1);
-  return second == std::string::npos ? std::string() : path.substr(0, second);
+  for (const std::vector<std::string>& row : layers)
+    for (const std::string& folder : row)
+      if (path == folder || is_below(path, folder)) return folder;
+  return {};
 }
 
 std::optional<std::string> wrong_include_within_folder(const std::string& path, const std::string& target) {
@@ -131,19 +133,20 @@ std::optional<std::string> wrong_include_of_ours(const std::string& path, const 
 
 std::optional<std::string> wrong_library(const std::string& path, const std::string& header) {
   if (is_standard_header(header)) {
-    if (!is_below(path, "scenarios") && banned_below_scenarios.contains(header))
-      return "includes <" + header + ">, which has no place below scenarios/";
+    if (is_deterministic(path) && nondeterministic.contains(header))
+      return "includes <" + header + ">, which has no place in the engine, the models or the analysis";
     return std::nullopt;
   }
   const auto library = std::find_if(libraries.begin(), libraries.end(), [&](const Library& l) { return header.starts_with(l.prefix); });
   if (library == libraries.end()) {
-    if (is_system_header(header) && (is_below(path, "scenarios") || is_below(path, "analysis/export"))) return std::nullopt;
+    if (is_system_header(header) && (!is_deterministic(path) || is_below(path, "analysis/export"))) return std::nullopt;
     return "includes <" + header + ">, a library that has no place here";
   }
-  if (std::none_of(library->folders.begin(), library->folders.end(), [&](const std::string& folder) { return is_below(path, folder); })) {
+  const auto allows = [&](const std::string& folder) { return is_below(path, folder) && (folder != "sim" || !is_deterministic(path)); };
+  if (std::none_of(library->folders.begin(), library->folders.end(), allows)) {
     return "includes <" + header + ">: " + library->prefix + " shows only in " + library->folders.front() + "/";
   }
-  if (path.ends_with(".hpp") && !(path == "sim/base/result.hpp" && header == "tl/expected.hpp")) {
+  if (path.ends_with(".hpp") && !(path == "models/base/result.hpp" && header == "tl/expected.hpp")) {
     return "a header of ours includes <" + header + ">: heavy headers stay in .cpp files";
   }
   return std::nullopt;
@@ -156,11 +159,12 @@ Findings layer_findings(const Tree& tree) {
   Findings findings;
   for (const auto& [path, text] : tree) {
     const bool layered = is_below(path, "sim") || is_below(path, "models") || is_below(path, "analysis") || is_below(path, "scenarios");
-    if (!layered || !is_source(path) || is_below(path, "scenarios/package/released")) continue;  // Headers of earlier releases belong to no layer.
+    if (!layered || !is_source(path)) continue;
     if (!layer_of(folder_of(path))) {
-      findings.push_back({path, 1, "lies in no layer: " + folder_of(path) + " is not in the order of tests/house/layers.cpp"});
+      findings.push_back({path, 1, "lies in no layer: its folder is not in the order of tests/house/layers.cpp"});
       continue;
     }
+    if (is_below(path, "scenarios/api") && !path.ends_with(".hpp")) findings.push_back({path, 1, "is no public header: it belongs to sim/api"});
     const std::string code = code_of(text);
     for (std::sregex_iterator it(code.begin(), code.end(), include), end; it != end; ++it) {
       const bool ours = (*it)[1] == "\"";

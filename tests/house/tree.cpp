@@ -46,6 +46,10 @@ bool is_below(std::string_view path, std::string_view folder) {
   return path.size() > folder.size() && path.starts_with(folder) && path[folder.size()] == '/';
 }
 
+bool is_deterministic(std::string_view path) {
+  return std::ranges::any_of(deterministic_folders, [&](const std::string& folder) { return is_below(path, folder); });
+}
+
 std::string code_of(std::string_view text) {
   std::string code(text);
   const auto blank = [&](std::size_t from, std::size_t to) {

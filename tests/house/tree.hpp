@@ -23,8 +23,12 @@ using Findings = std::vector<Finding>;
 // Every text file of the project; neither .git nor what builds and runs leave behind.
 Tree read_tree(const std::filesystem::path& root);
 
-bool is_source(std::string_view path);                          // *.cpp, *.hpp
-bool is_below(std::string_view path, std::string_view folder);  // "sim/base/id.hpp" is below "sim".
+bool is_source(std::string_view path);  // *.cpp, *.hpp
+// The engine, the models and the analysis use no clock, thread, log or global variable.
+inline const std::vector<std::string> deterministic_folders = {"models", "analysis", "sim/engine", "sim/sampling"};
+bool is_deterministic(std::string_view path);
+
+bool is_below(std::string_view path, std::string_view folder);  // "models/base/id.hpp" is below "models".
 
 // The same number of lines and columns, with comments, and the insides of string and character literals, blank.
 std::string code_of(std::string_view text);

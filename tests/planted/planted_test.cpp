@@ -8,8 +8,8 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/fuzz/shrink.hpp"
-#include "scenarios/fuzz/swarm.hpp"
+#include "sim/commands/fuzz/shrink.hpp"
+#include "sim/commands/fuzz/swarm.hpp"
 #include "tests/planted/bugs.hpp"
 
 namespace nines::raft {

@@ -10,7 +10,7 @@ import tempfile
 
 from helm_charts import commands_in, helm_template
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "scenarios/cli"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[1] / "sim/cli"))
 from advised_values import CLOUD, LARGE, SEARCH, SIX, THREE, THREE_REGIONS, TWO_REGIONS, advise, check_import, nines, number, programs, yaml  # noqa: E402
 
 OWN_SITE = """kind: Requirements

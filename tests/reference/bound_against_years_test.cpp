@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 
 #include "analysis/stats/summary.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/evaluation.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/evaluation.hpp"
 #include "tests/reference/drawn_scenario.hpp"
-#include "tests/scenarios/run/library.hpp"
+#include "tests/sim/run/library.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::scenarios::bound_against_years_test {

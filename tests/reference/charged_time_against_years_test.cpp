@@ -10,10 +10,10 @@
 #include <gtest/gtest.h>
 
 #include "models/failure/timeline.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/bill/yearly_total.hpp"
-#include "scenarios/run/evaluation.hpp"
-#include "tests/scenarios/run/library.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/bill/yearly_total.hpp"
+#include "sim/run/evaluation.hpp"
+#include "tests/sim/run/library.hpp"
 
 namespace nines::scenarios::charged_time_against_years_test {
 

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/workload/pipeline.hpp"
+#include "models/workload/requests.hpp"
 #include "tests/support/requests.hpp"
 
 namespace nines::workload {

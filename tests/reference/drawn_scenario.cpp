@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
 
 namespace nines::reference {
 namespace {

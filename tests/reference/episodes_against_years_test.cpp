@@ -7,14 +7,14 @@
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
-#include "analysis/rare/episodes/episode_estimates.hpp"
-#include "analysis/rare/episodes/episode_sampler.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/tally.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/source/source.hpp"
+#include "sim/run/tally.hpp"
+#include "sim/sampling/episodes/episode_estimates.hpp"
+#include "sim/sampling/episodes/episode_sampler.hpp"
 #include "tests/reference/drawn_scenario.hpp"
 #include "tests/support/seeds.hpp"
 

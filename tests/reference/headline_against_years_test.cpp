@@ -13,11 +13,11 @@
 
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/stats/replication.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/fuzz/dice.hpp"
-#include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/commands/fuzz/dice.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/evaluation.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::scenarios::headline_against_years_test {

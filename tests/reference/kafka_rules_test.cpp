@@ -8,10 +8,10 @@
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
-#include "models/world/simulate.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/reference/trial.hpp"
 
 namespace nines::scenarios {

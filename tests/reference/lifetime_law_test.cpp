@@ -10,11 +10,11 @@
 
 #include "analysis/why/data_loss.hpp"
 #include "models/world/consequences.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/incident/incident_answer.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
-#include "scenarios/schema/shorthand/single_fault.hpp"
+#include "scenarios/reader/schema/shorthand/single_fault.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/commands/incident/incident_answer.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::scenarios::lifetime_law_test {

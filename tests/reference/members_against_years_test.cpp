@@ -11,9 +11,9 @@
 
 #include "analysis/exact/quorum.hpp"
 #include "analysis/stats/replication.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/support/seeds.hpp"
 
 namespace nines::scenarios::members_against_years_test {

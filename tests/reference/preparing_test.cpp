@@ -11,9 +11,9 @@
 #include "analysis/exact/quorum.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "models/world/recovery_times.hpp"
-#include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/run/conclusion.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/reference/drawn_scenario.hpp"
 #include "tests/support/seeds.hpp"
 

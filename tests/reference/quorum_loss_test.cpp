@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/world/simulate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/reference/trial.hpp"
 #include "tests/reference/trust.hpp"
 #include "tests/support/worlds.hpp"

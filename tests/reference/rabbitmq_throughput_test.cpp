@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/run/evaluation.hpp"
+#include "sim/run/evaluation.hpp"
 
 namespace nines::scenarios {
 namespace rabbitmq_throughput_test {

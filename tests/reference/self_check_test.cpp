@@ -8,15 +8,15 @@
 #include <gtest/gtest.h>
 
 #include "analysis/exact/combine.hpp"
-#include "analysis/exact/gaps.hpp"
 #include "analysis/exact/quorum.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/tally.hpp"
-#include "scenarios/run/translate/translate.hpp"
-#include "scenarios/schema/scenario.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/schema/scenario.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/source/source.hpp"
+#include "sim/run/tally.hpp"
+#include "sim/sampling/gaps.hpp"
 
 namespace nines::analysis {
 namespace self_check_test {

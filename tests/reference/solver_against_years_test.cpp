@@ -17,12 +17,12 @@
 
 #include "analysis/exact/combine.hpp"
 #include "analysis/stats/known_metrics.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/run/conclusion.hpp"
-#include "scenarios/run/evaluation.hpp"
-#include "scenarios/run/figures/parts.hpp"
-#include "scenarios/run/solved.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
+#include "sim/run/conclusion.hpp"
+#include "sim/run/evaluation.hpp"
+#include "sim/run/figures/parts.hpp"
+#include "sim/run/solved.hpp"
 #include "tests/reference/drawn_scenario.hpp"
 #include "tests/support/seeds.hpp"
 

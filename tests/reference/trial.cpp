@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "scenarios/schema/scenario.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/schema/scenario.hpp"
 #include "tests/support/source_path.hpp"
 
 namespace nines::reference {

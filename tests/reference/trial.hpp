@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "models/world/world.hpp"
+#include "sim/engine/cluster/world.hpp"
 
 namespace nines::reference {
 

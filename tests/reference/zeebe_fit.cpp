@@ -10,9 +10,9 @@
 
 #include "models/workload/capacity.hpp"
 #include "models/workload/sharing.hpp"
-#include "scenarios/run/translate/deployment_of.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/translate/deployment_of.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/support/source_path.hpp"
 
 namespace nines::reference {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/import/fit/fit_log.hpp"
-#include "scenarios/run/source/source.hpp"
+#include "scenarios/reader/import/fit/fit_log.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/scenarios/incidents.hpp"
 
 namespace nines::scenarios::fitted_logs {

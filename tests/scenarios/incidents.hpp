@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/import/fit/fit.hpp"
+#include "scenarios/reader/import/fit/fit.hpp"
 
 namespace nines::scenarios {
 

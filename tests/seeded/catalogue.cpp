@@ -5,10 +5,10 @@
 #include <string_view>
 #include <utility>
 
-#include "scenarios/catalog/reader/product.hpp"
-#include "scenarios/fuzz/mixed_rules.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
+#include "scenarios/reader/catalog/product.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "sim/commands/fuzz/mixed_rules.hpp"
 
 namespace nines::seeded {
 

@@ -1,7 +1,7 @@
 // The safety checker can fail: each forged history breaks one property, and the checker names it.
 #include <gtest/gtest.h>
 
-#include "scenarios/fuzz/safety.hpp"
+#include "sim/commands/fuzz/safety.hpp"
 
 namespace nines {
 namespace checker_test {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/fuzz/mixed_rules.hpp"
+#include "sim/commands/fuzz/mixed_rules.hpp"
 #include "tests/seeded/catalogue.hpp"
 #include "tests/support/guard.hpp"
 #include "tests/support/random_world.hpp"

@@ -1,7 +1,7 @@
 // The answer of `nines run --method exact` to a question that a test has built.
 #pragma once
 
-#include "scenarios/run/evaluation.hpp"
+#include "sim/run/evaluation.hpp"
 
 namespace nines::scenarios {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/fuzz/safety.hpp"
+#include "sim/commands/fuzz/safety.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::testing_worlds {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::testing_worlds {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "models/world/options.hpp"
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
 
 namespace nines::testing_worlds {
 

@@ -1,7 +1,7 @@
 // Simulates the requests of a deployment in one call.
 #pragma once
 
-#include "models/workload/pipeline_engine.hpp"
+#include "sim/engine/requests/pipeline.hpp"
 
 namespace nines::workload {
 

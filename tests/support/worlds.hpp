@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "models/world/simulate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 
 namespace nines::testing_worlds {
 

@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 

@@ -1,4 +1,4 @@
-// Solves the wait of a new member (models/world/detail/group/recovery.hpp). In most products a broker that has lost its disk votes only after a leader has added
+// Solves the wait of a new member (sim/engine/cluster/group/recovery.hpp). In most products a broker that has lost its disk votes only after a leader has added
 // it again, and that takes a quorum without it. So if it was needed for the quorum when its machine came back, the loss goes on until one of the other
 // missing members returns.
 #pragma once

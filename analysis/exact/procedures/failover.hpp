@@ -1,4 +1,4 @@
-// Solves the failover from a lost region (models/world/procedures/procedure_failover.cpp). A fault that takes a region, and a quorum with it, costs min(its duration, wait
+// Solves the failover from a lost region (sim/engine/cluster/procedures/procedure_failover.cpp). A fault that takes a region, and a quorum with it, costs min(its duration, wait
 // for the shift + steps). If it lasts longer, the cluster runs on the remaining replicas until the failback. Their quorum is solved separately.
 #pragma once
 

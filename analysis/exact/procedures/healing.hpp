@@ -1,4 +1,4 @@
-// Solves clusters that remove or replace members that stay away (models/world/procedures/procedure_healing.cpp). That changes nothing about a single
+// Solves clusters that remove or replace members that stay away (sim/engine/cluster/procedures/procedure_healing.cpp). That changes nothing about a single
 // fault, because healing needs a quorum. It changes what two faults cost together: the second one meets other voters if the first has lasted long enough.
 // That is calculated for each ordered pair of faults in some partitions. All tolerated faults then get one factor on their laws, with which independent
 // faults cost as much. A removed server that waits to be joined again keeps the cluster small after its fault has ended. The faults

@@ -1,4 +1,4 @@
-// Solves the forcing of the last replica (models/world/procedures/procedure_last_replica.cpp). When a majority has lost its disks and a replica survives, the
+// Solves the forcing of the last replica (sim/engine/cluster/procedures/procedure_last_replica.cpp). When a majority has lost its disks and a replica survives, the
 // outage lasts as long as the steps of people, however long the faults last. Until the machines are back, the survivors have no redundancy.
 #pragma once
 

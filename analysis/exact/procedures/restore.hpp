@@ -1,4 +1,4 @@
-// Solves restores from a backup or a standby (models/world/procedures/procedure_restore.cpp). When a partition has lost the disks of a majority, the cluster is down for
+// Solves restores from a backup or a standby (sim/engine/cluster/procedures/procedure_restore.cpp). When a partition has lost the disks of a majority, the cluster is down for
 // max(decision, return of all machines) + download + start. The part of that time which the faults do not cover is added, by the mode that lost the
 // data.
 #pragma once

@@ -5,8 +5,8 @@
 #include <initializer_list>
 #include <vector>
 
+#include "models/base/law.hpp"
 #include "models/failure/calendar.hpp"
-#include "sim/base/law.hpp"
 
 namespace nines::analysis {
 

@@ -27,7 +27,7 @@ def is_intact(content: bytes) -> bool:
 
 
 def _checksum(content: memoryview) -> int:
-    """The hash of sim/base/hash.hpp over the content's 64-bit words and its remaining bytes."""
+    """The hash of models/base/hash.hpp over the content's 64-bit words and its remaining bytes."""
     whole = len(content) - len(content) % 8
     mask = 0xD6E8FEB86659FD93  # The hash XORs this into each state. NumPy XORs it into the words instead, which shortens the loop.
     state = 0x2545F4914F6CDD1D ^ mask

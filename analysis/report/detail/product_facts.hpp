@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/base/wording.hpp"
+#include "models/base/wording.hpp"
 
 namespace nines::analysis {
 

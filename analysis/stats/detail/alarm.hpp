@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/wording.hpp"
+#include "models/base/wording.hpp"
 
 namespace nines::analysis {
 

@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "sim/base/bytes.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/bytes.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::analysis {
 

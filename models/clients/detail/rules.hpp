@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::clients {
 

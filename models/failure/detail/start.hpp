@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "models/base/law.hpp"
+#include "models/base/time.hpp"
 #include "models/failure/detail/effects.hpp"
-#include "sim/base/law.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::failure {
 

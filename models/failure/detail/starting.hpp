@@ -8,9 +8,9 @@
 #include <optional>
 #include <vector>
 
+#include "models/base/random.hpp"
 #include "models/failure/change.hpp"
 #include "models/quorum/detail/write_rule.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::failure {
 

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <vector>
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::workload {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/base/merge_runs.hpp"
+#include "models/base/merge_runs.hpp"
 
 namespace nines::world {
 namespace {

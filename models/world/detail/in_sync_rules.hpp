@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "models/base/id.hpp"
+#include "models/base/time.hpp"
 #include "models/quorum/detail/write_rule.hpp"
-#include "sim/base/id.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/base/id.hpp"
-#include "sim/base/time.hpp"
+#include "models/base/id.hpp"
+#include "models/base/time.hpp"
 
 namespace nines::world {
 

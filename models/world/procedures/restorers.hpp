@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
+#include "models/base/time.hpp"
 #include "models/world/options.hpp"
 #include "models/world/record.hpp"
-#include "sim/base/time.hpp"
 
 namespace nines::world {
 

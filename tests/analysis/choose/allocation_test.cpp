@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/choose/frontier.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis {
 namespace allocation_test {

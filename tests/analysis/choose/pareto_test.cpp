@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "sim/base/hash.hpp"
+#include "models/base/hash.hpp"
 
 namespace nines::analysis::pareto_test {
 

@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include "models/base/random.hpp"
 #include "tests/support/textbook/count.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::analysis {
 namespace chain_test {

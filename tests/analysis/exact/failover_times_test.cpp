@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis::failover_times_test {
 

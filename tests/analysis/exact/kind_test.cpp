@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/gaps.hpp"
+#include "sim/sampling/gaps.hpp"
 
 namespace nines::analysis {
 namespace kind_test {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/exact/model.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis::test {
 

@@ -3,9 +3,9 @@
 
 #include <gtest/gtest.h>
 
-#include "analysis/exact/gaps.hpp"
 #include "analysis/exact/kind.hpp"
 #include "analysis/exact/quorum.hpp"
+#include "sim/sampling/gaps.hpp"
 
 namespace nines::analysis {
 namespace pools_test {

@@ -6,8 +6,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "models/base/random.hpp"
 #include "tests/support/textbook/count.hpp"
-#include "sim/base/random.hpp"
 
 namespace nines::analysis {
 namespace structure_test {

@@ -8,7 +8,7 @@
 #include <csignal>
 #include <filesystem>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 #include "tests/analysis/export/folder.hpp"
 #include "tests/support/seeds.hpp"
 

@@ -11,7 +11,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 #include "tests/analysis/export/folder.hpp"
 #include "tests/analysis/export/python.hpp"
 #include "tests/analysis/export/sweeps.hpp"

@@ -8,7 +8,7 @@
 #include <fstream>
 #include <limits>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 #include "tests/analysis/export/folder.hpp"
 #include "tests/analysis/export/sweeps.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "analysis/load/latency.hpp"
 #include "models/workload/capacity.hpp"
-#include "models/workload/pipeline.hpp"
+#include "models/workload/requests.hpp"
 #include "tests/models/workload/deployments.hpp"
 #include "tests/support/requests.hpp"
 

@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "models/base/random.hpp"
 #include "models/topology/delay.hpp"
-#include "sim/base/random.hpp"
 #include "tests/models/topology/link_law.hpp"
 
 namespace nines::analysis {

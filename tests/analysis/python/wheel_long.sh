@@ -17,5 +17,5 @@ portable=$(echo venv/lib/python*/site-packages/nines/portable)
 [ -s "$portable/licences/copyright" ] || fail "the wheel lacks the licence"
 ! LD_LIBRARY_PATH=$portable/lib ldd "$portable/libexec/nines" | grep ' => ' | grep -vE "$portable/(libexec/../)?lib/|lib(c|m|dl|rt|pthread|resolv)\.so" ||
   fail "the wheel lacks these libraries"
-$python -B "$NINES_SOURCE_DIR/tests/scenarios/serve/packed.py" venv/bin/python -m nines ||
+$python -B "$NINES_SOURCE_DIR/tests/sim/server/packed.py" venv/bin/python -m nines ||
   fail "the wheel's program does not serve"

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::analysis {
 namespace hazard_test {

@@ -47,9 +47,9 @@ TEST(ObstacleNames, EverySubjectOfTheRulesHasAName) {
     Alarm::Kind kind;
   };
   const char* pushed = R"re(push_back\(\s*\{"([a-z_]+)",)re";
-  for (const Rules& rules : {Rules{"scenarios/run/translate/cannot_work.cpp", R"re(\n    \{"([a-z_]+)",)re", cannot_work},
-                             {"scenarios/schema/product_rules.cpp", pushed, cannot_work},
-                             {"scenarios/run/translate/support.cpp", pushed, unsupported}}) {
+  for (const Rules& rules : {Rules{"scenarios/reader/translate/cannot_work.cpp", R"re(\n    \{"([a-z_]+)",)re", cannot_work},
+                             {"scenarios/reader/schema/product_rules.cpp", pushed, cannot_work},
+                             {"scenarios/reader/translate/support.cpp", pushed, unsupported}}) {
     std::ifstream file(source_path(rules.file));
     const std::string code(std::istreambuf_iterator<char>(file), {});
     const std::regex pattern(rules.pattern);

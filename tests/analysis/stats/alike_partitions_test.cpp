@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "analysis/stats/replication.hpp"
-#include "models/world/simulate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/support/in_sync_worlds.hpp"
 #include "tests/support/seeds.hpp"
 

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 #include "tests/analysis/worlds.hpp"
 #include "tests/support/seeds.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 #include "tests/analysis/worlds.hpp"
 
 namespace nines::analysis {

@@ -19,5 +19,5 @@ module.exports = [
     },
   },
   // The modules of the pages use those names too.
-  {files: ['scenarios/serve/page/*.mjs', 'analysis/report/page/*/*.mjs'], rules: {'no-undef': 'off'}},
+  {files: ['sim/server/page/*.mjs', 'analysis/report/page/*/*.mjs'], rules: {'no-undef': 'off'}},
 ];

@@ -9,9 +9,9 @@
 
 #include <gtest/gtest.h>
 
+#include "models/base/hash.hpp"
 #include "models/broker/automatic_placement.hpp"
 #include "models/broker/spread.hpp"
-#include "sim/base/hash.hpp"
 
 namespace nines::broker {
 namespace zone_chance_test {

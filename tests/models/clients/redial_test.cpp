@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
 
 namespace nines::clients::redial_test {
 

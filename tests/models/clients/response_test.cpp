@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "models/clients/departures.hpp"
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
 
 namespace nines::clients::response_test {
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/world/simulate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::failure {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "models/base/check.hpp"
 #include "models/failure/timeline.hpp"
-#include "sim/base/check.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::failure {

@@ -6,9 +6,9 @@
 
 #include <gtest/gtest.h>
 
+#include "models/base/check.hpp"
 #include "models/failure/calendar.hpp"
 #include "models/failure/timeline.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::failure {
 namespace repair_test {

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::failure {
 namespace timeline_test {

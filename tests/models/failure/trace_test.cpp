@@ -6,8 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "models/base/check.hpp"
 #include "models/failure/timeline.hpp"
-#include "sim/base/check.hpp"
 
 namespace nines::failure {
 namespace trace_test {

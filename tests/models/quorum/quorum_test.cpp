@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 
 namespace nines::quorum {
 namespace quorum_test {

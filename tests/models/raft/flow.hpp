@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "models/raft/core.hpp"
-#include "sim/kernel/simulation.hpp"
+#include "sim/engine/kernel/simulation.hpp"
 
 namespace nines::raft {
 

@@ -3,9 +3,9 @@
 
 #include <gtest/gtest.h>
 
-#include "models/world/simulate.hpp"
+#include "models/base/check.hpp"
 #include "models/world/site.hpp"
-#include "sim/base/check.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::services {

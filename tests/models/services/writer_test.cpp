@@ -6,7 +6,7 @@
 #include "models/services/exports.hpp"
 #include "models/services/watch.hpp"
 #include "models/world/site.hpp"
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::services::writer_test {

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
 #include "tests/models/topology/link_law.hpp"
 
 namespace nines::topology {

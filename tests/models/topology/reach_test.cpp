@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::topology {
 namespace reach_test {

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/workload/pipeline_stations.hpp"
+#include "sim/engine/requests/pipeline_stations.hpp"
 
 namespace nines::workload {
 namespace cpu_clock_test {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "models/workload/pipeline.hpp"
-#include "sim/base/random.hpp"
+#include "models/base/random.hpp"
+#include "models/workload/requests.hpp"
 #include "tests/support/requests.hpp"
 
 namespace nines::workload {

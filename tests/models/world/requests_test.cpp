@@ -9,8 +9,8 @@
 #include <gtest/gtest.h>
 
 #include "models/world/clients/obstacles.hpp"
-#include "models/world/simulate.hpp"
-#include "scenarios/fuzz/dice.hpp"
+#include "sim/commands/fuzz/dice.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::world {

@@ -7,7 +7,7 @@
 #include <map>
 #include <vector>
 
-#include "sim/base/time.hpp"
+#include "models/base/time.hpp"
 #include "tests/reference/trial.hpp"
 
 namespace nines::real_etcd {

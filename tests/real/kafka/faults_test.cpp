@@ -14,7 +14,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/world/simulate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/real/kafka/simulated.hpp"
 #include "tests/reference/recorded_errors.hpp"
 #include "tests/reference/trust.hpp"

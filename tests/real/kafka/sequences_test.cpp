@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/world/simulate.hpp"
+#include "sim/engine/cluster/simulate.hpp"
 #include "tests/real/kafka/simulated.hpp"
 #include "tests/reference/trust.hpp"
 

@@ -10,9 +10,9 @@
 #include <fmt/ranges.h>
 
 #include "models/world/record.hpp"
-#include "scenarios/run/source/resources.hpp"
-#include "scenarios/run/source/source.hpp"
-#include "scenarios/run/translate/translate.hpp"
+#include "scenarios/reader/schema/resources.hpp"
+#include "scenarios/reader/translate/translate.hpp"
+#include "sim/run/source/source.hpp"
 #include "tests/real/kafka/table.hpp"
 
 namespace nines::real_kafka {

@@ -6,7 +6,7 @@ import pathlib
 import sys
 from typing import NamedTuple
 
-sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "scenarios/cli"))
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "sim/cli"))
 from advised_values import advise, nines  # noqa: E402
 
 RECORDED = pathlib.Path(__file__).with_name("layouts.csv")

@@ -22,7 +22,7 @@ if missing := [program for program in PROGRAMS if not shutil.which(program)]:
     sys.exit(77)
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path[:0] = [str(ROOT / "tests/real"), str(ROOT / "tests/scenarios/cli")]
+sys.path[:0] = [str(ROOT / "tests/real"), str(ROOT / "tests/sim/cli")]
 from advised_values import advise  # noqa: E402
 from helm_charts import commands_in, helm_template, yaml  # noqa: E402
 

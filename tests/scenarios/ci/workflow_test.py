@@ -22,7 +22,7 @@ source = pathlib.Path(os.environ["NINES_SOURCE_DIR"])
 nines = pathlib.Path(os.environ["NINES"])
 ci = source / "scenarios/ci"
 
-SCENARIO = (source / "tests/scenarios/compare/shop.yaml").read_text().replace("cost.month <= 5000 USD", "uptime.all >= 99%")
+SCENARIO = (source / "tests/sim/commands/compare/shop.yaml").read_text().replace("cost.month <= 5000 USD", "uptime.all >= 99%")
 SCENARIO = re.sub("(  disk-gone|operations):.*\n", "", SCENARIO).replace("replications: 10", "replications: 60")  # They make the solver slow.
 DESIGNS = """\
 apiVersion: nines/v1

@@ -1,6 +1,6 @@
 #include "tests/support/textbook/count.hpp"
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

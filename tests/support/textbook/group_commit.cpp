@@ -6,7 +6,7 @@
 
 #include <Eigen/Dense>
 
-#include "sim/base/check.hpp"
+#include "models/base/check.hpp"
 
 namespace nines::analysis {
 namespace {

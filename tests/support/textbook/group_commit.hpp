@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::analysis {
 

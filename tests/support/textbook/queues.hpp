@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "analysis/load/queue.hpp"
-#include "sim/base/law.hpp"
+#include "models/base/law.hpp"
 
 namespace nines::analysis {
 

@@ -1,5 +1,5 @@
 'use strict';
-// The decision paper: three sheets before the details of an advice or a comparison. scenarios/report/paper.hpp has its words.
+// The decision paper: three sheets before the details of an advice or a comparison. sim/commands/report/paper.hpp has its words.
 const paper = data.paper ?? null;
 
 // No text may push the paper onto a fourth page. The details have the whole texts.

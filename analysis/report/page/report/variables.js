@@ -1,6 +1,6 @@
 'use strict';
 // What a chart of designs can plot and a table can list: the axes of the sweep and its metrics. Both are variables, which have a title and a number
-// for each row. scenarios/report/designs_json.cpp writes their data.
+// for each row. sim/commands/report/designs_json.cpp writes their data.
 let designs, all_axes, all_metrics, all_scores, own_axes, conditions, cost_variable, downtime_variable, chosen_row; // See use_designs().
 
 const metric_titles = {
