@@ -318,10 +318,15 @@ Change Timeline::take(Instant at, From from) {
   return change;
 }
 
-Change Timeline::advance() {
+std::uint32_t Timeline::take_due() {
   std::pop_heap(due_.begin(), due_.end(), std::greater{});
-  const std::uint32_t index = due_.back().second;
+  const std::uint32_t source = due_.back().second;
   due_.pop_back();
+  return source;
+}
+
+Change Timeline::advance() {
+  const std::uint32_t index = take_due();
   Source& source = sources_[index];
   if (source.pending.stage == Stage::begin) {
     ++source.occurrence;

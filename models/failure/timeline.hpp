@@ -139,6 +139,7 @@ class Timeline {
   std::vector<Duration> leads() const;  // By mode.
   void add_script(const std::vector<ScriptedFault>& script, const Site& site);
   Change take(Instant at, From from);  // The upcoming change of the script, the trace or the modes.
+  std::uint32_t take_due();            // The source whose pending change is the earliest. It is no longer scheduled.
   Change advance();                    // The next change of a source, in time since the warm-up's start.
   void begin_fault(std::uint32_t source, Instant at);
   void end_fault(std::uint32_t source, Instant at);

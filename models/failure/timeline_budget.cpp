@@ -39,8 +39,8 @@ void Timeline::apply_budget(Instant limit) {
       const auto own = std::stable_partition(script_.begin(), script_.end(), [&](const Change& change) { return change.mode != mode; });
       held_.push_back({.source = 0, .scripted = {own, script_.end()}});
       script_.erase(own, script_.end());
-    } else if (from == From::modes && must_wait(sources_[loop_.next().index()].pending)) {
-      held_.push_back({.source = loop_.take().index(), .scripted = {}});
+    } else if (from == From::modes && must_wait(sources_[due_.front().second].pending)) {
+      held_.push_back({.source = take_due(), .scripted = {}});
     } else {
       return;
     }

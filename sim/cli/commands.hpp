@@ -6,6 +6,7 @@
 
 #include "sim/cli/exit.hpp"
 #include "sim/cli/options/arguments.hpp"
+#include "sim/cli/version.hpp"
 
 namespace nines::scenarios {
 
@@ -32,9 +33,6 @@ Exit completion(const Arguments& arguments);
 Exit manual(const Arguments& arguments);
 Exit version(const Arguments& arguments);
 Exit help(const Arguments& arguments);
-
-const char* program_version();
-const char* program_sources();  // A hash of the source files: it tells builds of the same version apart.
 
 // The command with this name. If there is none, an error is logged.
 std::optional<Command> command_called(const std::string& name);

@@ -9,7 +9,7 @@ foreach(source ${sources})
 endforeach()
 string(SHA256 digest "${all}")
 string(SUBSTRING ${digest} 0 16 digest)
-file(WRITE ${OUT} "#include \"sim/cli/commands.hpp\"
+file(WRITE ${OUT} "#include \"sim/cli/version.hpp\"
 namespace nines::scenarios {
 const char* program_version() { return \"${VERSION}\"; }
 const char* program_sources() { return \"${digest}\"; }
