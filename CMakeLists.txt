@@ -89,6 +89,8 @@ else()
   find_package(pugixml 1.11 REQUIRED)
   find_package(nlohmann_json REQUIRED)
   find_package(tl-expected REQUIRED)
+  find_package(FastFloat REQUIRED)
+  include(scenarios/package/utf8proc.cmake)
   find_path(RANDOM123_INCLUDE_DIR Random123/philox.h REQUIRED)
 endif()
 

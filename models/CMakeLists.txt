@@ -1,4 +1,5 @@
 nines_library(models/base tl::expected Boost::headers)
+target_link_libraries(models_base PRIVATE nines::utf8proc $<BUILD_INTERFACE:FastFloat::fast_float>)
 # The compilers of conda do not search the system's headers, and must not get the other libraries from there. So a link offers Random123 alone.
 if(NOT RANDOM123_INCLUDE_DIR IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)
   file(MAKE_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include)

@@ -10,7 +10,7 @@
 
 #include "analysis/export/file_checksum.hpp"
 #include "analysis/export/hdf5_driver.hpp"
-#include "analysis/export/utf8.hpp"
+#include "models/base/characters.hpp"
 
 namespace nines::analysis::hdf5 {
 namespace {

@@ -9,7 +9,7 @@
 #include <boost/algorithm/hex.hpp>
 
 #include "analysis/export/stored_wording.hpp"
-#include "analysis/export/utf8.hpp"
+#include "models/base/characters.hpp"
 
 namespace nines::analysis {
 namespace {

@@ -6,37 +6,22 @@
 #include <vector>
 
 #include "analysis/report/gate.hpp"
+#include "models/base/characters.hpp"
 
 namespace nines::analysis {
 namespace {
 
-// The code point at `at`, and how many bytes it takes; 0 bytes: it is no UTF-8.
-std::pair<std::uint32_t, std::size_t> code_point(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t i) { return static_cast<std::uint32_t>(static_cast<unsigned char>(text[i])); };
-  const std::uint32_t first = byte(at);
-  if (first < 0x80) return {first, 1};
-  const std::size_t length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-  if (first < 0xc2 || first > 0xf4 || at + length > text.size()) return {0, 0};
-  std::uint32_t point = first & (0x7fu >> length);
-  for (std::size_t i = 1; i < length; ++i) {
-    if ((byte(at + i) & 0xc0u) != 0x80u) return {0, 0};
-    point = point << 6 | (byte(at + i) & 0x3fu);
-  }
-  const bool overlong = (length == 3 && point < 0x800) || (length == 4 && point < 0x10000);
-  return overlong || point > 0x10ffff ? std::pair<std::uint32_t, std::size_t>{0, 0} : std::pair{point, length};
-}
-
 // XML 1.0, section 2.2, but for the discouraged ones among the controls.
 bool is_character(std::uint32_t point) {
   if (point < 0x20) return point == '\t' || point == '\n' || point == '\r';
-  return !(point >= 0x7f && point < 0xa0) && !(point >= 0xd800 && point < 0xe000) && point != 0xfffe && point != 0xffff;
+  return !(point >= 0x7f && point < 0xa0) && point != 0xfffe && point != 0xffff;
 }
 
 // For text and for attributes. Control characters are dropped, what is no UTF-8 becomes U+FFFD: a report that nobody can read says nothing.
 std::string xml(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
-    const auto [point, length] = code_point(text, at);
+    const auto [point, length] = first_character(text.substr(at));
     if (length == 0) {
       out += "\xef\xbf\xbd";
       ++at;

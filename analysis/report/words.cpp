@@ -166,6 +166,11 @@ std::string capitalized(std::string words) {
   return words;
 }
 
+std::string uncapitalized(std::string words) {
+  if (!words.empty() && words.front() >= 'A' && words.front() <= 'Z') words.front() = static_cast<char>(words.front() - 'A' + 'a');
+  return words;
+}
+
 std::string number_of(std::size_t number, const char* one, const char* many) { return grouped(number) + ' ' + (number == 1 ? one : many); }
 
 std::string listed(const std::vector<std::string>& words) {

@@ -36,6 +36,7 @@ std::string one_in(double chance);                             // "1 in 1.4 mill
 // For layout.survives_zone: "only 1 in 6 installations survives", "67 % of installations survive".
 std::string installations_said(const Metric& chance);
 std::string capitalized(std::string words);
+std::string uncapitalized(std::string words);
 std::string rough_money_said(double amount, std::string_view currency);  // To two digits: "6,500 USD".
 
 std::string function_called(std::string_view capability);  // "call-out" gives "outbound connectors".

@@ -1,25 +1,48 @@
 #include "models/base/characters.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cstdlib>
 #include <initializer_list>
+#include <memory>
+
+#include <utf8proc.h>
 
 namespace nines {
 
+namespace {
+
+const utf8proc_uint8_t* bytes_of(std::string_view text) { return reinterpret_cast<const utf8proc_uint8_t*>(text.data()); }
+
+}  // namespace
+
 Character first_character(std::string_view text) {
-  if (text.empty()) return {};
-  const auto byte = [&](std::size_t at) { return static_cast<char32_t>(static_cast<unsigned char>(text[at])); };
-  const char32_t lead = byte(0);
-  if (lead < 0x80) return {lead, 1};
-  const std::size_t length = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
-  if (lead < 0xc2 || lead > 0xf4 || length > text.size()) return {};
-  char32_t code = lead & (0x7fu >> length);
-  for (std::size_t at = 1; at < length; ++at) {
-    if ((byte(at) & 0xc0u) != 0x80u) return {};
-    code = code << 6 | (byte(at) & 0x3fu);
+  utf8proc_int32_t code = 0;
+  const utf8proc_ssize_t length = utf8proc_iterate(bytes_of(text), std::ssize(text), &code);
+  return length > 0 ? Character{static_cast<char32_t>(code), static_cast<std::size_t>(length)} : Character{};
+}
+
+std::string utf8_of(char32_t code) {
+  std::array<utf8proc_uint8_t, 4> bytes{};
+  return {bytes.begin(), bytes.begin() + utf8proc_encode_char(static_cast<utf8proc_int32_t>(code), bytes.data())};
+}
+
+std::string valid_utf8(std::string_view text) {
+  std::string out;
+  out.reserve(text.size());
+  while (!text.empty()) {
+    const Character next = first_character(text);
+    out += next.code == 0 ? "\uFFFD" : text.substr(0, next.length);
+    text.remove_prefix(std::max<std::size_t>(next.length, 1));
   }
-  const bool is_overlong = (length == 3 && code < 0x800) || (length == 4 && code < 0x10000);
-  const bool is_surrogate = code >= 0xd800 && code < 0xe000;
-  return is_overlong || is_surrogate || code > 0x10ffff ? Character{} : Character{code, length};
+  return out;
+}
+
+std::string with_joined_accents(std::string_view text) {
+  utf8proc_uint8_t* joined = nullptr;
+  const utf8proc_ssize_t length = utf8proc_map(bytes_of(text), std::ssize(text), &joined, UTF8PROC_COMPOSE);
+  const std::unique_ptr<utf8proc_uint8_t, void (*)(void*)> owner(joined, std::free);
+  return length < 0 ? std::string(text) : std::string(joined, joined + length);
 }
 
 bool is_control(char32_t code) {

@@ -12,6 +12,12 @@ struct Character {
   std::size_t length = 0;  // In bytes. 0 if the text is empty or does not begin with valid UTF-8.
 };
 Character first_character(std::string_view text);
+std::string utf8_of(char32_t code);
+
+// The text, with U+FFFD in place of every byte that is not UTF-8 and of every zero byte, which would end a string of HDF5.
+std::string valid_utf8(std::string_view text);
+// Normalisation form C. Unicode spells "é" as one character, or as "e" and an accent, which macOS often writes. Invalid UTF-8 stays as it is.
+std::string with_joined_accents(std::string_view text);
 
 // Whether it controls a terminal or the layout of a line: control characters, line separators and marks that reverse the writing direction.
 bool is_control(char32_t code);

@@ -1,4 +1,4 @@
-// Reads floating-point numbers from text. It replaces std::from_chars for double, which libc++ lacks before version 20.
+// Reads floating-point numbers from text. std::from_chars cannot, because libc++ lacks it for double before version 20.
 #pragma once
 
 #include <optional>

@@ -18,6 +18,8 @@ dependencies:
   - pugixml
   - nlohmann_json
   - cpp-expected
+  - fast_float
+  - libutf8proc
   # For tests/run.sh.
   - gtest
   - gmock

@@ -56,6 +56,7 @@ install(EXPORT nines NAMESPACE nines:: FILE ninesTargets.cmake DESTINATION ${cma
 configure_package_config_file(scenarios/package/ninesConfig.cmake.in ${PROJECT_BINARY_DIR}/ninesConfig.cmake INSTALL_DESTINATION ${cmake_files})
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/ninesConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/ninesConfig.cmake ${PROJECT_BINARY_DIR}/ninesConfigVersion.cmake scenarios/package/hdf5.cmake
+              scenarios/package/utf8proc.cmake
         DESTINATION ${cmake_files} COMPONENT dev)
 install(CODE "
   if(CMAKE_INSTALL_DO_STRIP)   # CMake itself strips only programs.
@@ -94,7 +95,7 @@ the Python package and notebooks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_NAME libnines-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS
-    "libboost-dev, libeigen3-dev, libhdf5-dev, libspdlog-dev, libfmt-dev, libyaml-cpp-dev, libpugixml-dev, nlohmann-json3-dev, libexpected-dev")
+    "libboost-dev, libeigen3-dev, libhdf5-dev, libspdlog-dev, libfmt-dev, libyaml-cpp-dev, libpugixml-dev, nlohmann-json3-dev, libexpected-dev, libutf8proc-dev")
 set(CPACK_COMPONENT_DEV_DESCRIPTION
 "Evaluates, compares and advises designs, and simulates them with failure
 sources of one's own, for find_package(nines). This package holds headers,

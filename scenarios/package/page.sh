@@ -14,7 +14,7 @@ is_debian || { say "This needs Debian, whose libraries it compiles."; exit 1; }
 fetch_sources() {
   folder=$1; shift
   scratch=$folder.part
-  rm -rf "$scratch"
+  rm -rf "$scratch" "$folder"
   mkdir -p "$scratch/lists/partial"
   apt-get indextargets --no-release-info --format 'deb-src $(REPO_URI) $(RELEASE) main' 'Identifier: Packages' 'Component: main' \
     "Release: $(. /etc/os-release && echo "$VERSION_CODENAME")" | sort -u >"$scratch/sources.list"
@@ -34,7 +34,7 @@ install_packages demo
 environment "$source/build/emscripten" emscripten=4.0.9
 environment "$source/build/binaryen" binaryen=121   # The version that comes with Emscripten is too old for it.
 sources=$source/build/web-sources
-[ -d "$sources" ] || quietly build/web-sources.log fetch_sources "$sources" yaml-cpp pugixml
+[ -d "$sources/utf8proc" ] || quietly build/web-sources.log fetch_sources "$sources" yaml-cpp pugixml utf8proc
 
 export PATH="$source/build/emscripten/bin:$PATH" EM_BINARYEN_ROOT="$source/build/binaryen"
 say "Building nines.html"

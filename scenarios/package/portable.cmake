@@ -4,7 +4,9 @@
 # Debian's, with which nines is tested. Only HDF5 and yaml-cpp come from conda-forge: Debian's builds of them need a newer glibc.
 
 include(${CMAKE_CURRENT_LIST_DIR}/debian_headers.cmake)
-nines_debian_headers(${CMAKE_BINARY_DIR}/debian pugiconfig.hpp pugixml.hpp Random123)
+nines_debian_headers(${CMAKE_BINARY_DIR}/debian pugiconfig.hpp pugixml.hpp Random123 utf8proc.h)
+set(UTF8PROC_INCLUDE_DIR ${CMAKE_BINARY_DIR}/debian CACHE PATH "")
+set(UTF8PROC_LIBRARY /usr/lib/x86_64-linux-gnu/libutf8proc.a CACHE FILEPATH "")
 set(RANDOM123_INCLUDE_DIR ${CMAKE_BINARY_DIR}/debian CACHE PATH "")
 include_directories(SYSTEM ${NINES_TOOLCHAIN}/include)
 add_link_options(-static-libstdc++ -static-libgcc -pthread)
@@ -19,7 +21,7 @@ set(HDF5_C_LIBRARIES ${NINES_TOOLCHAIN}/lib/libhdf5.so)
 set(HDF5_C_HL_LIBRARIES ${NINES_TOOLCHAIN}/lib/libhdf5_hl.so)
 
 macro(nines_provide method package)
-  if("${package}" MATCHES "^(Boost|Eigen3|fmt|HDF5|nlohmann_json|pugixml|spdlog|tl-expected|yaml-cpp)$")
+  if("${package}" MATCHES "^(Boost|Eigen3|FastFloat|fmt|HDF5|nlohmann_json|pugixml|spdlog|tl-expected|yaml-cpp)$")
     set(${package}_FOUND TRUE)
   endif()
 endmacro()

@@ -62,8 +62,8 @@ if [ -n "$toolchain" ]; then
 
   # portable.cmake links these into the program.
   conda_licence "$toolchain" libyaml-cpp.a
-  for package in libboost1.74-dev libeigen3-dev libexpected-dev libfmt-dev libpugixml-dev librandom123-dev libspdlog-dev libstdc++6 \
-    nlohmann-json3-dev; do debian_licence $package; done
+  for package in libboost1.74-dev libeigen3-dev libexpected-dev libfast-float-dev libfmt-dev libpugixml-dev librandom123-dev libspdlog-dev \
+    libstdc++6 libutf8proc-dev nlohmann-json3-dev; do debian_licence $package; done
 fi
 
 cat >"$packed/bin/nines" <<SH

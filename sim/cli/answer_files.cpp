@@ -10,6 +10,7 @@
 #include "sim/cli/options/words.hpp"
 #include "sim/cli/output_file.hpp"
 #include "sim/cli/private_folders.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -65,7 +66,7 @@ std::vector<std::string> wrong_answer_files(const Arguments& arguments) {
   for (const std::string& path : arguments.answer_paths)
     if (!answer_file(arguments, path))
       messages.push_back(fmt::format("the extension of {} must name an output format. nines {} writes {}", shown(path), word(arguments.command),
-                                     listed(extensions_of(arguments.command))));
+                                     analysis::listed(extensions_of(arguments.command))));
   return messages;
 }
 

@@ -9,6 +9,7 @@
 #include "scenarios/reader/schema/shorthand/moved.hpp"
 #include "scenarios/reader/schema/shorthand/shorthand.hpp"
 #include "sim/cli/options/words.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -19,7 +20,7 @@ std::string note_on_changes(const std::vector<Setting>& settings, const std::vec
   for (const Setting& setting : settings)
     if (is_short_name(setting.path)) names.insert(setting.path);
   const std::string subject = names.size() == 1 ? shown(*names.begin()) + " also changes" : "to apply your settings, nines also changes";
-  return fmt::format("{}: note: {} {}\n", prefix, subject, listed(changes));
+  return fmt::format("{}: note: {} {}\n", prefix, subject, analysis::listed(changes));
 }
 
 }  // namespace

@@ -19,6 +19,7 @@
 #include "sim/commands/advise/offer.hpp"
 #include "sim/run/source/from.hpp"
 #include "sim/server/controls/places.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -123,7 +124,7 @@ std::string read_form_value(const OptionValue& value, const std::string& text) {
   }
   for (std::string part : value.may_repeat ? split(text, ';') : std::vector{text})
     if (!value.read(part.erase(0, part.find_first_not_of(' '))))
-      return "expected " + (value.expected.empty() ? "one of " + listed(split(value.words, ' ')) : value.expected);
+      return "expected " + (value.expected.empty() ? "one of " + analysis::listed(split(value.words, ' ')) : value.expected);
   return {};
 }
 

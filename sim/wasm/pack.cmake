@@ -18,7 +18,8 @@ macro(add_licence name path)
   string(APPEND licences "\n\n==== ${name}\n\n${text}")
 endmacro()
 # Boost and LLVM's libraries ask for no notice in compiled programs.
-foreach(package libeigen3-dev libexpected-dev libfmt-dev libpugixml-dev librandom123-dev libspdlog-dev libyaml-cpp-dev nlohmann-json3-dev)
+foreach(package libeigen3-dev libexpected-dev libfast-float-dev libfmt-dev libpugixml-dev librandom123-dev libspdlog-dev libutf8proc-dev
+        libyaml-cpp-dev nlohmann-json3-dev)
   add_licence(${package} /usr/share/doc/${package}/copyright)
 endforeach()
 add_licence(Emscripten ${EMSCRIPTEN}/LICENSE)

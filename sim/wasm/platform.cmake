@@ -1,5 +1,5 @@
 # The compiler's options and the libraries for WebAssembly. It defines the targets that find_package() defines on other platforms.
-set(NINES_WEB_SOURCES "" CACHE PATH "A folder with the sources of yaml-cpp and pugixml; scenarios/package/page.sh fills it")
+set(NINES_WEB_SOURCES "" CACHE PATH "A folder with the sources of yaml-cpp, pugixml and utf8proc; scenarios/package/page.sh fills it")
 
 # MEMORY64=2 compiles with 64-bit size_t and long, as on Linux, and then converts the program for the 32-bit memory that all browsers have.
 add_compile_options(-sMEMORY64=2 -fwasm-exceptions)
@@ -29,6 +29,9 @@ target_include_directories(yaml-cpp SYSTEM PUBLIC ${NINES_WEB_SOURCES}/yaml-cpp/
 add_library(pugixml STATIC ${NINES_WEB_SOURCES}/pugixml/src/pugixml.cpp)
 target_include_directories(pugixml SYSTEM PUBLIC ${NINES_WEB_SOURCES}/pugixml/src)
 add_library(pugixml::pugixml ALIAS pugixml)
+add_library(utf8proc STATIC ${NINES_WEB_SOURCES}/utf8proc/utf8proc.c)
+target_include_directories(utf8proc SYSTEM PUBLIC ${NINES_WEB_SOURCES}/utf8proc)
+add_library(nines::utf8proc ALIAS utf8proc)
 
 # The files that call HDF5. If the workbench could reach one of their functions, linking would fail.
 file(GLOB nines_unavailable_sources ${PROJECT_SOURCE_DIR}/analysis/export/hdf5_*.cpp ${PROJECT_SOURCE_DIR}/analysis/export/guarded_reading.cpp)

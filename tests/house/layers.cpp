@@ -68,6 +68,9 @@ const std::vector<Library> libraries = {
     {"boost/multiprecision/", {"analysis"}},       // Sums of large terms that nearly cancel.
     {"boost/algorithm/hex.hpp", {"analysis"}},     // Attached files that are not UTF-8.
     {"tl/", {"models/base"}},
+    {"fast_float/", {"models/base"}},
+    {"utf8proc.h", {"models/base"}},
+    {"boost/archive/iterators/", {"scenarios"}},  // Base64.
     {"boost/graph/", {"models"}},
     {"boost/property_map/", {"models"}},  // Part of Boost.Graph's interface.
     {"Eigen/", {"analysis"}},

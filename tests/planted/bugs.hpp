@@ -1,7 +1,7 @@
 // Which of the known mistakes is planted. core.patch adds them to a copy of the core, and one at a time can be switched on.
 #pragma once
 
-#include "models/raft/planted.hpp"
+#include "tests/planted/known_bugs.hpp"
 
 namespace nines::raft {
 

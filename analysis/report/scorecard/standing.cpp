@@ -54,7 +54,7 @@ std::string condition_of(const ScoreRow& row, const std::string& title) {
   const std::string verb(row.loss.value().verb);
   if (verb.empty()) return "if an operator error or a bug occurs";
   std::string noun = title.empty() ? with_nouns(row.title, {}, {}) : title.substr(0, title.rfind(' ' + verb));
-  noun.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(noun.front())));
+  noun = uncapitalized(noun);
   const bool are_many = noun.starts_with("all ");
   if (noun == "data") return "if data is " + verb + " by accident";
   return "if " + (are_many ? noun : "a " + noun) + (verb == "fails" ? " " : are_many ? " are " : " is ") + verb;

@@ -1,7 +1,6 @@
 #include "analysis/report/scorecard/views.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <cmath>
 #include <set>
 #include <utility>
@@ -14,11 +13,6 @@
 
 namespace nines::analysis {
 namespace {
-
-std::string in_sentence(std::string title) {
-  title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
-  return title;
-}
 
 bool is_of_scenario(const ScoreRow& row) { return row.is_verdict() || known_metric(row.metric)->part == MetricPart::bill; }
 
@@ -63,7 +57,7 @@ std::vector<std::pair<Value, std::string>> by_value(std::span<const NamedScoreca
 }
 
 // "zone" of the title "Zone fails".
-std::string noun_of(const Score& score) { return in_sentence(score.title.substr(0, score.title.rfind(' '))); }
+std::string noun_of(const Score& score) { return uncapitalized(score.title.substr(0, score.title.rfind(' '))); }
 
 // Rows of losses that have the same outcome in every design. Machines and their parts are joined, and a place with its destruction.
 // Larger places are not, because they fail far more rarely.
@@ -88,7 +82,7 @@ std::vector<std::vector<std::size_t>> equal_losses(std::span<const NamedScorecar
 // "node or disk", "zone down/destroyed". `fails` is the verb for losses that end.
 std::string losses_called(const Scorecard& card, const std::vector<std::size_t>& rows, const std::string& fails = {}) {
   const auto ends = [&](std::size_t r) { return card[r].row->loss.value().verb == "fails"; };
-  if (!ends(rows.front())) return in_sentence(card[rows.front()].title);
+  if (!ends(rows.front())) return uncapitalized(card[rows.front()].title);
   if (!ends(rows.back())) return noun_of(card[rows.front()]) + (fails.empty() ? " down/destroyed" : fails + " or is destroyed");
   std::string words;
   for (const std::size_t r : rows) words += (r == rows.front() ? "" : r == rows.back() ? " or " : ", ") + noun_of(card[r]);
@@ -194,7 +188,7 @@ AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail det
   for (const auto note_on : {note_on_workers, note_on_database}) {
     const auto waits = by_value<std::vector<std::string>>(clusters, [&](const Scorecard& card) { return notes_of(card, detail, note_on); });
     for (const auto& [notes, names] : waits)
-      for (const std::string& note : notes) table.notes.push_back(waits.size() > 1 ? "For " + names + ", " + in_sentence(note) : note);
+      for (const std::string& note : notes) table.notes.push_back(waits.size() > 1 ? "For " + names + ", " + uncapitalized(note) : note);
   }
   if (detail == ScoreDetail::whole && !table.rows.empty() && table.rows.front().back() != not_recorded) table.notes.push_back(causes_note(clusters));
   return table;

@@ -1,4 +1,5 @@
-// The settings of a cluster whose partitions keep a set of in-sync replicas, as Kafka's do. in_sync/README.md has the rules.
+// The settings of a cluster whose partitions keep a set of in-sync replicas, as Kafka's do.
+// sim/engine/cluster/in_sync/README.md has the rules.
 #pragma once
 
 #include <algorithm>

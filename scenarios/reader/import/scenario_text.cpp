@@ -10,6 +10,7 @@
 #include "scenarios/reader/import/size_texts.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
 #include "scenarios/reader/text/schema_text.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -18,23 +19,15 @@ constexpr std::size_t comment_column = 46;
 // If no spread rule describes the placement, the scenario lists every replica, up to this number.
 constexpr std::size_t most_fixed_replicas = 10'000;
 
-std::string joined(const std::vector<std::string>& words) {
-  std::string out;
-  for (const auto& word : words) out += (out.empty() ? "" : ", ") + word;
-  return out;
-}
-
 // A name such as 1 or no needs quotes, because YAML takes it for a number or a truth value.
 std::string name_in_yaml(const std::string& name) {
   static const std::set<std::string> words{"true", "false", "yes", "no", "on", "off", "null"};
-  std::string lower = name;
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return name.find_first_of("0123456789") == 0 || words.contains(lower) ? '"' + name + '"' : name;
+  return name.find_first_of("0123456789") == 0 || words.contains(lowered(name)) ? '"' + name + '"' : name;
 }
 
 std::string names_of(std::vector<std::string> zones) {
   std::transform(zones.begin(), zones.end(), zones.begin(), name_in_yaml);
-  return joined(zones);
+  return with_commas(zones);
 }
 
 // The pool that was added for the nodes of the secondary storage has their volumes as its disks.
@@ -63,7 +56,7 @@ void write_topology(const Deployment& deployment, Page& page) {
   page.line("  nodePools:");
   for (const auto& pool : deployment.pools) {
     page.line("    " + pool.name + ":");
-    page.line("      zones: " + (pool.zones.size() == 1 ? pool.zones.front() : '[' + joined(pool.zones) + ']'));
+    page.line("      zones: " + (pool.zones.size() == 1 ? pool.zones.front() : '[' + with_commas(pool.zones) + ']'));
     page.line("      nodes: " + std::to_string(pool.nodes), pool.nodes_how, pool.nodes_place);
     if (!pool.type.value.empty()) page.line("      type: " + name_in_yaml(pool.type.value), pool.type.how, pool.type.place);
     if (pool.cores > 0) {
@@ -149,7 +142,7 @@ void write_cluster(const Deployment& deployment, const Layout& layout, Page& pag
     std::vector<std::string> names;
     for (const auto& pool : deployment.pools)
       if (pool.use == PoolUse::brokers) names.push_back(pool.name);
-    page.line("  nodePool: " + (names.size() == 1 ? names.front() : '[' + joined(names) + ']'));
+    page.line("  nodePool: " + (names.size() == 1 ? names.front() : '[' + with_commas(names) + ']'));
   }
   whole("brokers", deployment.brokers);
   whole("partitions", deployment.partitions);
@@ -299,7 +292,7 @@ std::string ImportedRequests::text() const {
   std::vector<std::string> parts;
   if (cpu) parts.push_back("cpu: " + cores_text(*cpu));
   if (memory_bytes) parts.push_back("memory: " + size_text(*memory_bytes));
-  return "requests: {" + joined(parts) + '}';
+  return "requests: {" + with_commas(parts) + '}';
 }
 
 Resources ImportedRequests::over(const Resources& usual) const {
@@ -321,8 +314,7 @@ ImportedRequests read_requests(Asked& asked, const std::string& path, const Reso
 }
 
 void take_compression(const Node& value, const std::string& how, Deployment& deployment) {
-  std::string word = value.text;
-  for (char& c : word) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string word = lowered(value.text);
   if (word == "gzip" || word == "snappy")
     deployment.compression = {word, how, value.place, true};
   else if (word != "none" && !word.empty())

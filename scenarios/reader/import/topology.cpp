@@ -9,16 +9,12 @@
 #include "scenarios/reader/import/kubernetes/programs.hpp"
 #include "scenarios/reader/text/encoding.hpp"
 #include "scenarios/reader/text/quantity.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 constexpr std::size_t most_status_lines = 400'000;
-
-std::string_view trimmed_status(std::string_view text) {
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t")));
-  return text.substr(0, text.find_last_not_of(" \t\r") + 1);
-}
 
 // zbctl colours roles and health.
 std::string without_colours(std::string_view text) {
@@ -34,7 +30,7 @@ std::string without_colours(std::string_view text) {
 
 // Adds one line of `zbctl status` to a tree that has the shape of its JSON.
 void add_status_line(std::string_view line, const Place& place, Node& root, Node& brokers) {
-  const auto after = [&](std::string_view head) { return trimmed_status(line.substr(head.size())); };
+  const auto after = [&](std::string_view head) { return without_margins(line.substr(head.size())); };
   const auto word = [&](std::string_view text) { return scalar_node(std::string(text.substr(0, text.find_first_of(" :,"))), place); };
   static constexpr std::pair<std::string_view, const char*> heads[] = {{"Cluster size:", "clusterSize"},
                                                                        {"Partitions count:", "partitionsCount"},
@@ -53,10 +49,10 @@ void add_status_line(std::string_view line, const Place& place, Node& root, Node
   if (!line.starts_with("Partition ")) return;
   Node& partition = brokers.items.back().entries.front().value.items.emplace_back(map_node(place));
   put(partition, "partitionId", word(after("Partition ")));
-  const std::string_view state = trimmed_status(line.substr(std::min(line.find(':'), line.size() - 1) + 1));
+  const std::string_view state = without_margins(line.substr(std::min(line.find(':'), line.size() - 1) + 1));
   put(partition, "role", word(state));
   if (const std::size_t comma = state.find(','); comma != std::string_view::npos)
-    put(partition, "health", word(trimmed_status(state.substr(comma + 1))));
+    put(partition, "health", word(without_margins(state.substr(comma + 1))));
 }
 
 Result<Node> tree_of_status(const SourceFile& file) {
@@ -72,7 +68,7 @@ Result<Node> tree_of_status(const SourceFile& file) {
     const Place place{file.name, static_cast<int>(number), static_cast<int>(std::min(line.find_first_not_of(" \t"), line.size())) + 1};
     if (line.find("Cluster size:") != std::string_view::npos && root.find("clusterSize") != nullptr)
       return fail(place, "this is a second status, but a file may contain only one");
-    add_status_line(trimmed_status(line), place, root, brokers);
+    add_status_line(without_margins(line), place, root, brokers);
   }
   put(root, "brokers", std::move(brokers));
   return root;
@@ -198,7 +194,7 @@ bool is_status_text(std::string_view text) {
   if (at == std::string_view::npos || text.find("Partitions count: ") == std::string_view::npos) return false;
   const std::string_view before = text.substr(0, at), in_line = before.substr(before.find_last_of("\r\n") + 1);
   // An indented status is from a ticket or a web page, unless a resource of Kubernetes holds it.
-  return in_line.empty() || (trimmed_status(in_line).empty() && text.find("apiVersion") == std::string_view::npos);
+  return in_line.empty() || (without_margins(in_line).empty() && text.find("apiVersion") == std::string_view::npos);
 }
 
 bool is_topology(const Node& document) {

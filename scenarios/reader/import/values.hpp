@@ -14,7 +14,7 @@
 #include "scenarios/reader/catalog/chart.hpp"
 #include "scenarios/reader/import/detail/how.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
-#include "scenarios/reader/text/letters.hpp"
+#include "scenarios/reader/text/strings.hpp"
 #include "scenarios/reader/text/node.hpp"
 
 namespace nines::scenarios {

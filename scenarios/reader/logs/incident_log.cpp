@@ -14,7 +14,6 @@
 #include "scenarios/reader/logs/log_prefixes.hpp"
 #include "scenarios/reader/logs/log_samples.hpp"
 #include "scenarios/reader/logs/log_table.hpp"
-#include "scenarios/reader/text/accents.hpp"
 #include "scenarios/reader/text/encoding.hpp"
 
 namespace nines::scenarios {
@@ -82,23 +81,6 @@ bool is_windows_text(std::string_view text) {
   return has_other;
 }
 
-std::string from_windows_1252(std::string_view text) {
-  // The characters from 0x80 to 0x9F. Those above have the numbers of Unicode.
-  static constexpr std::array<std::string_view, 32> signs{"€", "?", "‚", "ƒ", "„", "…", "†", "‡", "ˆ", "‰", "Š", "‹", "Œ", "?", "Ž", "?",
-                                                          "?", "‘", "’", "“", "”", "•", "–", "—", "˜", "™", "š", "›", "œ", "?", "ž", "Ÿ"};
-  std::string out;
-  for (const char c : text) {
-    const unsigned byte = static_cast<unsigned char>(c);
-    if (byte < 0x80)
-      out += c;
-    else if (byte < 0xA0)
-      out += signs[byte - 0x80];
-    else
-      out += {static_cast<char>(0xC0 | byte >> 6), static_cast<char>(0x80 | (byte & 0x3F))};
-  }
-  return out;
-}
-
 // Gives the names of an element that differ only in the encoding of their accents the first spelling.
 void unify_spellings(IncidentLog& log) {
   std::map<std::string, std::string> spellings;
@@ -120,7 +102,7 @@ const char* name_of(LogForm form) {
 
 std::string log_text(std::string_view saved) {
   std::string text = as_utf8(std::string(saved));
-  if (is_windows_text(text)) text = from_windows_1252(text);
+  if (is_windows_text(text)) text = from_windows_1252(std::move(text));
   std::size_t end = 0;
   for (std::size_t at = 0; at < text.size(); ++at) {
     const bool is_return = text[at] == '\r';

@@ -12,8 +12,8 @@
 #include "scenarios/reader/logs/log_dates.hpp"
 #include "scenarios/reader/logs/log_numbers.hpp"
 #include "scenarios/reader/logs/log_quoting.hpp"
-#include "scenarios/reader/text/accents.hpp"
 #include "scenarios/reader/text/decode.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 
@@ -99,9 +99,7 @@ class Columns {
 // Whether the cell for the end says that an outage has none yet.
 bool is_open(const std::string& end) {
   static constexpr std::string_view words[] = {"", "-", "open", "ongoing", "still open", "n/a"};
-  std::string lower = end;
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return std::find(std::begin(words), std::end(words), lower) != std::end(words);
+  return std::find(std::begin(words), std::end(words), lowered(end)) != std::end(words);
 }
 
 // Whether a length is written as "1:30".

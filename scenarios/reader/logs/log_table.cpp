@@ -17,9 +17,9 @@
 #include "scenarios/reader/logs/log_numbers.hpp"
 #include "scenarios/reader/logs/log_quoting.hpp"
 #include "scenarios/reader/logs/log_rows.hpp"
-#include "scenarios/reader/text/accents.hpp"
 #include "scenarios/reader/text/quantity.hpp"
 #include "scenarios/reader/text/shortened.hpp"
+#include "models/base/characters.hpp"
 
 namespace nines::scenarios {
 namespace {

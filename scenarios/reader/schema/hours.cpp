@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "analysis/report/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -20,8 +21,7 @@ std::string plain_hours(std::string_view text) {
   constexpr Spelling spellings[] = {{" to ", "-"},       {"–", "-"}, {"×", "x"},  {"/", "x"},       {"*", "x"},
                                     {" ", ""},           {",", ""},  {":00", ""}, {"x7x365", "x7"}, {"weekdays", "mon-fri"},
                                     {"daily", "mon-sun"}};
-  std::string plain;
-  for (const char c : text) plain += static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  std::string plain = lowered(text);
   for (const auto& [written, meant] : spellings)
     for (std::size_t at = plain.find(written); at != std::string::npos; at = plain.find(written, at + meant.size()))
       plain.replace(at, written.size(), meant);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/reader/text/encoding.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 
@@ -155,12 +156,6 @@ Header find_header(std::string_view text, const std::string& file, const std::ve
   return best;
 }
 
-std::string lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return lower;
-}
-
 constexpr const char* too_large = "the file is larger than 64 MiB, the limit for an outage log";
 
 }  // namespace
@@ -168,8 +163,8 @@ constexpr const char* too_large = "the file is larger than 64 MiB, the limit for
 std::size_t find_column(const std::vector<std::string>& names, const std::string& name) {
   const auto exact = std::find(names.begin(), names.end(), name);
   if (exact != names.end()) return static_cast<std::size_t>(exact - names.begin());
-  const std::string wanted = lower_case(name);
-  const auto is_same = [&](const std::string& known) { return lower_case(known) == wanted; };
+  const std::string wanted = lowered(name);
+  const auto is_same = [&](const std::string& known) { return lowered(known) == wanted; };
   return static_cast<std::size_t>(std::find_if(names.begin(), names.end(), is_same) - names.begin());
 }
 
@@ -237,7 +232,7 @@ Result<CsvTable> visit_sheet(std::string_view text, const std::string& file, con
   trim(table.names);
   for (const std::string& name : wanted) {
     const auto exact = std::count(table.names.begin(), table.names.end(), name);
-    const auto similar = std::count_if(table.names.begin(), table.names.end(), [&](const auto& known) { return lower_case(known) == lower_case(name); });
+    const auto similar = std::count_if(table.names.begin(), table.names.end(), [&](const auto& known) { return lowered(known) == lowered(name); });
     if (exact > 1 || (exact == 0 && similar > 1)) reader.error(header.line, 1, "two columns are called '" + name.substr(0, 80) + "'");
   }
   // Columns without a name at the right end may be missing in a row.

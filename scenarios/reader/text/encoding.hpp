@@ -8,7 +8,8 @@ namespace nines::scenarios {
 
 inline constexpr std::string_view utf8_mark = "\xEF\xBB\xBF";  // Some editors begin a file with it.
 
-// Converts UTF-16, which `>` of Windows PowerShell and Excel's "Unicode text" write with or without a byte order mark, and removes the mark of UTF-8.
+// Converts UTF-16 with a byte order mark, which `>` of Windows PowerShell and Excel's "Unicode text" write, and removes the mark of UTF-8.
 std::string as_utf8(std::string text);
+std::string from_windows_1252(std::string text);
 
 }  // namespace nines::scenarios

@@ -5,6 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "models/base/characters.hpp"
+
 namespace nines::scenarios {
 namespace {
 
@@ -22,14 +24,6 @@ std::string_view take_line(std::string_view& text) {
 
 bool is_continued(std::string_view line) { return (line.size() - (line.find_last_not_of('\\') + 1)) % 2 == 1; }
 
-void append_utf8(unsigned code, std::string& text) {
-  const auto add = [&](unsigned byte) { text += static_cast<char>(byte); };
-  if (code < 0x80) return add(code);
-  if (code >= 0x800) add(0xE0 | code >> 12);
-  add(code < 0x800 ? 0xC0 | code >> 6 : 0x80 | (code >> 6 & 0x3F));
-  add(0x80 | (code & 0x3F));
-}
-
 // Nothing if a \u lacks its four digits.
 std::optional<std::string> unescaped(std::string_view text) {
   std::string plain;
@@ -44,7 +38,7 @@ std::optional<std::string> unescaped(std::string_view text) {
       unsigned code = 0;
       const char* end = std::from_chars(digits.data(), digits.data() + digits.size(), code, 16).ptr;
       if (end - digits.data() != 4) return std::nullopt;
-      append_utf8(code, plain);
+      plain += utf8_of(code);
       at += 4;
     }
   }

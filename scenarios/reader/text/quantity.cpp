@@ -19,7 +19,7 @@ struct Split {
   double number = 0;
   std::string_view unit;
 };
-std::optional<Split> split(std::string_view text) {
+std::optional<Split> number_and_unit(std::string_view text) {
   std::size_t end = 0;
   if (end < text.size() && (text[end] == '-' || text[end] == '+')) ++end;
   while (end < text.size() && (is_digit(text[end]) || text[end] == '.')) ++end;
@@ -165,7 +165,7 @@ std::optional<std::int64_t> read_whole(std::string_view text) {
 std::optional<double> seconds_of(std::string_view unit) { return factor_of(durations, unit); }
 
 std::optional<double> read_seconds(std::string_view text) {
-  const auto parts = split(text);
+  const auto parts = number_and_unit(text);
   if (!parts) return std::nullopt;
   const auto unit = seconds_of(parts->unit);
   if (!unit) return read_sum_of_seconds(text);
@@ -173,7 +173,7 @@ std::optional<double> read_seconds(std::string_view text) {
 }
 
 std::optional<double> read_rate(std::string_view text) {
-  const auto parts = split(text);
+  const auto parts = number_and_unit(text);
   if (!parts || parts->unit.empty() || parts->unit.front() != '/') return std::nullopt;
   const auto unit = seconds_of(parts->unit.substr(1));
   if (!unit) return std::nullopt;
@@ -181,7 +181,7 @@ std::optional<double> read_rate(std::string_view text) {
 }
 
 std::optional<double> read_bytes(std::string_view text) {
-  const auto parts = split(text);
+  const auto parts = number_and_unit(text);
   if (!parts) return std::nullopt;
   const auto unit = factor_of(sizes, parts->unit);
   if (!unit) return std::nullopt;
@@ -189,7 +189,7 @@ std::optional<double> read_bytes(std::string_view text) {
 }
 
 std::optional<double> read_fraction(std::string_view text) {
-  const auto parts = split(text);
+  const auto parts = number_and_unit(text);
   if (!parts) return std::nullopt;
   if (parts->unit.empty()) return parts->number;
   if (parts->unit == "%") return parts->number / 100;

@@ -18,6 +18,7 @@
 #include "scenarios/reader/text/node.hpp"
 #include "scenarios/reader/text/white_space.hpp"
 #include "scenarios/reader/text/yaml_size.hpp"
+#include "models/base/characters.hpp"
 
 namespace nines::scenarios {
 
@@ -27,28 +28,6 @@ namespace {
 struct Stop {
   Error error;
 };
-
-// The length of the UTF-8 sequence at `at`, or 0 if it is invalid. RFC 3629 demands the shortest form, no surrogates, and at most U+10FFFF.
-std::size_t utf8_length(std::string_view text, std::size_t at) {
-  const auto byte = [&](std::size_t k) -> unsigned { return k < text.size() ? static_cast<unsigned char>(text[k]) : 0u; };
-  const auto follows = [&](std::size_t k) { return (byte(k) & 0xc0u) == 0x80u; };
-  const unsigned first = byte(at);
-  if (first < 0x80) return 1;
-  if (first >= 0xc2 && first <= 0xdf) return follows(at + 1) ? 2 : 0;
-  if (first >= 0xe0 && first <= 0xef) {
-    const unsigned second = byte(at + 1);
-    const bool shortest = first != 0xe0 || second >= 0xa0;
-    const bool no_surrogate = first != 0xed || second < 0xa0;
-    return follows(at + 1) && follows(at + 2) && shortest && no_surrogate ? 3 : 0;
-  }
-  if (first >= 0xf0 && first <= 0xf4) {
-    const unsigned second = byte(at + 1);
-    const bool shortest = first != 0xf0 || second >= 0x90;
-    const bool in_range = first != 0xf4 || second < 0x90;
-    return follows(at + 1) && follows(at + 2) && follows(at + 3) && shortest && in_range ? 4 : 0;
-  }
-  return 0;
-}
 
 std::string too_many_values(const Limits& limits) {
   return fmt::format("more than {} values, which is the limit for a {}", limits.nodes, limits.noun);
@@ -88,7 +67,7 @@ Errors check_text(std::string_view text, const std::string& file, const Limits& 
     const auto code = static_cast<unsigned char>(c);
     if (code < 0x20 && c != '\t' && c != '\r')
       return {{Place{file, line, column}, std::string("found a control character; a ") + limits.noun + " must be plain text"}};
-    const std::size_t length = utf8_length(text, at);
+    const std::size_t length = code < 0x80 ? 1 : first_character(text.substr(at)).length;
     if (length == 0) return {{Place{file, line, column}, "not valid UTF-8; save the file as UTF-8"}};
     at += length;
   }

@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "sim/cli/options/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {

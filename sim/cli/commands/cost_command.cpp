@@ -47,7 +47,8 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   for (analysis::Alarm& alarm : obstacles_of(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
   for (analysis::Alarm& alarm : unpinned_alarms(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
   for (analysis::Alarm& alarm : self_defeating_alarms(scenario, world)) answer.alarms.push_back(std::move(alarm.text));
-  if (!priced.missing.empty()) answer.alarms.push_back("The total is a lower bound, because there is no price for " + listed(priced.missing) + ".");
+  if (!priced.missing.empty())
+    answer.alarms.push_back("The total is a lower bound, because there is no price for " + analysis::listed(priced.missing) + ".");
   struct Part {
     std::int64_t micros = 0;
     analysis::AnswerLine line;
@@ -70,7 +71,7 @@ analysis::ShortAnswer answer_of(const Scenario& scenario, const Priced& priced, 
   }
   std::stable_sort(parts.begin(), parts.end(), [](const Part& a, const Part& b) { return a.micros > b.micros; });
   for (Part& part : parts) answer.lines.push_back(std::move(part.line));
-  if (!priced.left_out.empty()) answer.lines.push_back({.figure = "Not included", .words = listed(priced.left_out)});
+  if (!priced.left_out.empty()) answer.lines.push_back({.figure = "Not included", .words = analysis::listed(priced.left_out)});
   if (priced.approximate) answer.lines.push_back({.figure = "Approximate", .words = "some prices are taken from the nearest region that has them"});
   const auto assumes_ratio = [](const Cluster& cluster) { return cluster.is_ratio_assumed; };
   if (priced.replication_micros > 0 && !scenario.costs.traffic.log && std::any_of(scenario.clusters.begin(), scenario.clusters.end(), assumes_ratio))

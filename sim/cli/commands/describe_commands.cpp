@@ -30,6 +30,7 @@
 #include "sim/cli/output_file.hpp"
 #include "sim/cli/view.hpp"
 #include "sim/run/figures/layout_answer.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -86,12 +87,6 @@ std::string rows_as(Format format, const std::vector<std::string>& names, std::v
     return out;
   }
   return columns(rows);
-}
-
-std::string joined(const std::vector<std::string>& words) {
-  std::string out;
-  for (const std::string& word : words) out += (out.empty() ? "" : ", ") + word;
-  return out;
 }
 
 // Only JSON still contains control characters and commands of CI systems here: its library escapes just the first 32 characters. "\u007f" is the same
@@ -214,17 +209,17 @@ Exit list(const Arguments& arguments) {
     rows.push_back({"sweeps", name, sweep ? sweep->beside.metadata.question : "(cannot be read)"});
   }
   for (const ProfileEntry& entry : catalogs.profiles)
-    rows.push_back({"profiles", entry.profile.name, entry.aliases.empty() ? "" : "also " + joined(entry.aliases)});
+    rows.push_back({"profiles", entry.profile.name, entry.aliases.empty() ? "" : "also " + with_commas(entry.aliases)});
   for (const FaultCatalog& catalog : catalogs.faults) {
     std::vector<std::string> names;
     for (const failure::Mode& mode : catalog.modes) names.push_back(mode.name);
-    rows.push_back({"faults", catalog.name, joined(names)});
+    rows.push_back({"faults", catalog.name, with_commas(names)});
   }
   for (const Distances& distances : catalogs.distances)
     rows.push_back({"distances", distances.name, std::to_string(distances.pairs.size()) + " pairs of regions"});
   for (const DiskType& disk : catalogs.disks) rows.push_back({"disks", disk.name, "fsync " + disk.fsync.text()});
   for (const auto& book : catalogs.prices)
-    rows.push_back({"prices", book->name, book->currency + "; machines " + joined(cost::machine_types(*book))});
+    rows.push_back({"prices", book->name, book->currency + "; machines " + with_commas(cost::machine_types(*book))});
   for (const auto& library : catalogs.clients) rows.push_back({"clients", library->name, library->title});
   put_starters_first(rows);
 

@@ -18,6 +18,7 @@
 #include "sim/cli/private_folders.hpp"
 #include "sim/cli/recall.hpp"
 #include "sim/cli/signals.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -26,8 +27,7 @@ namespace {
 bool is_other_format(const std::string& path) {
   constexpr std::array others{".pdf", ".ps",  ".png",  ".jpg", ".jpeg", ".gif",  ".webp", ".svg", ".doc", ".docx", ".odt", ".rtf",
                               ".tex", ".ppt", ".pptx", ".odp", ".xls",  ".xlsx", ".ods",  ".zip", ".gz",  ".yaml", ".yml"};
-  std::string extension = std::filesystem::path(path).extension().string();
-  for (char& letter : extension) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  const std::string extension = lowered(std::filesystem::path(path).extension().string());
   return format_of_extension("page" + extension).value_or(Format::html) != Format::html ||
          std::find(others.begin(), others.end(), extension) != others.end();
 }

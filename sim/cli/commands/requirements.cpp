@@ -10,6 +10,8 @@
 #include "scenarios/reader/text/thousands.hpp"
 #include "sim/cli/options/option_table.hpp"
 #include "sim/cli/options/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 
@@ -65,7 +67,7 @@ Result<Arguments> with_requirements(const Arguments& typed, std::string_view tex
     for (const std::string& value : values) joined += (joined.empty() ? "" : ",") + value;
     const bool is_good = !values.empty() && (is_repeated ? std::all_of(values.begin(), values.end(), option->value.read) : option->value.read(joined));
     if (is_good) continue;
-    const std::string expected = option->value.expected.empty() ? "one of " + listed(split(option->value.words, ' ')) : option->value.expected;
+    const std::string expected = option->value.expected.empty() ? "one of " + analysis::listed(split(option->value.words, ' ')) : option->value.expected;
     errors.push_back({entry.value.place, "'" + entry.key + "' needs " + expected});
   }
   if (!errors.empty()) return fail(std::move(errors));

@@ -15,6 +15,8 @@
 #include "sim/cli/options/command_table.hpp"
 #include "sim/cli/options/option_table.hpp"
 #include "sim/cli/options/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -85,7 +87,7 @@ std::string read_value(const Option& option, const std::string& text) {
   if (value.read(text)) return {};
   const std::string name = "--" + std::string(long_name(option));
   if (!value.expected.empty()) return name + " needs " + value.expected + ", not " + shown(text);
-  return name + " accepts " + listed(split(value.words, ' ')) + ", not " + shown(text);
+  return name + " accepts " + analysis::listed(split(value.words, ' ')) + ", not " + shown(text);
 }
 
 // Options that change the scenario are left out: their values are checked with it.

@@ -8,6 +8,7 @@
 #include "scenarios/reader/text/suggest.hpp"
 #include "sim/cli/commands.hpp"
 #include "sim/cli/options/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -5,6 +5,7 @@
 
 #include "sim/cli/options/command_table.hpp"
 #include "sim/cli/options/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -11,6 +11,7 @@
 #include "sim/cli/options/manual.hpp"
 #include "sim/cli/options/option_table.hpp"
 #include "sim/cli/options/words.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {

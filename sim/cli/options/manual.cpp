@@ -1,12 +1,13 @@
 #include "sim/cli/options/manual.hpp"
 
-#include <cctype>
 #include <string_view>
 
 #include "sim/cli/commands.hpp"
 #include "sim/cli/exit.hpp"
 #include "sim/cli/options/command_table.hpp"
 #include "sim/cli/options/option_table.hpp"
+#include "scenarios/reader/text/strings.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -29,10 +30,7 @@ std::string roff(std::string_view text) {
   return out.starts_with('.') ? "\\&" + out : out;
 }
 
-std::string sentence(std::string text) {
-  text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
-  return text + '.';
-}
+std::string sentence(std::string text) { return analysis::capitalized(std::move(text)) + '.'; }
 
 std::string bold(std::string_view text) { return "\\fB" + roff(text) + "\\fR"; }
 std::string italic(std::string_view text) { return "\\fI" + roff(text) + "\\fR"; }
@@ -40,10 +38,8 @@ std::string section(const char* name) { return std::string(".SH ") + name + '\n'
 std::string entry(const std::string& term, const std::string& text) { return ".TP\n" + term + '\n' + text + '\n'; }
 
 std::string head(const std::string& name, std::string_view summary) {
-  std::string upper;
-  for (const char c : name) upper += static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
-  return ".TH " + roff(upper) + " 1 \"\" \"nines " + program_version() + "\" \"nines\"\n.nh\n.ad l\n" + section("NAME") + roff(name) + " \\- " +
-         roff(summary) + '\n';
+  return ".TH " + roff(uppercased(name)) + " 1 \"\" \"nines " + program_version() + "\" \"nines\"\n.nh\n.ad l\n" + section("NAME") + roff(name) +
+         " \\- " + roff(summary) + '\n';
 }
 
 const char* meaning(Exit exit) {

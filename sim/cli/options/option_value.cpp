@@ -15,6 +15,7 @@
 #include "sim/commands/advise/lines.hpp"
 #include "sim/commands/compare/gate_rules.hpp"
 #include "sim/commands/compare/steps.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -142,7 +143,7 @@ OptionValue setting(std::vector<Setting>& settings, const std::string& path, con
 
 OptionValue currency(std::vector<Setting>& settings) {
   const auto read = [&settings](std::string code) {
-    for (char& c : code) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    code = uppercased(code);
     settings.push_back({"costs.convertTo", code});
     return code.size() == 3 && code.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ") == std::string::npos;
   };

@@ -1,4 +1,5 @@
 #include "sim/cli/options/terms.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -70,10 +71,7 @@ std::string line_of(const Term& term) {
   return line + term.meaning + '\n';
 }
 
-bool is_same(std::string_view a, std::string_view b) {
-  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), [&](char x, char y) { return lower(x) == lower(y); });
-}
+bool is_same(std::string_view a, std::string_view b) { return lowered(a) == lowered(b); }
 
 }  // namespace
 

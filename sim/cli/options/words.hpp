@@ -8,10 +8,7 @@
 
 namespace nines::scenarios {
 
-std::vector<std::string> split(const std::string& text, char separator);  // "a," has two parts, the second one is empty. An empty text has none.
-std::vector<std::string> comma_separated(const std::string& text);        // Without the blanks around each part.
-
-std::string listed(const std::vector<std::string>& names);  // "a, b and c"
+std::vector<std::string> comma_separated(const std::string& text);  // Without the blanks around each part.
 
 // Quotes a text of the user for an error message, and cuts it to 80 bytes.
 std::string shown(const std::string& text);

@@ -1,7 +1,6 @@
 #include "sim/commands/compare/steps.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -269,7 +268,7 @@ Check check_of_step(const Transition& step, const std::string& of, const GateRul
   if (!step.is_refused) advice += fmt::format(" {}{}When that is done, add --confirm {}", step.harm, step.harm.empty() ? "" : " ", step.confirmation);
   if (step.is_uncertain) return {.gate = {.text = text, .verdict = analysis::Verdict::undecided, .because = advice + where, .row = row}};
   row.note = name + where + ": " + advice;
-  name.front() = static_cast<char>(std::tolower(name.front()));
+  name = analysis::uncapitalized(name);
   const char* problem = step.is_refused ? "the operator does not support" : "a running cluster needs a procedure for";
   return failed_check(text, fmt::format("{} this step: {}{}", problem, name, is_shown ? ", " + change : ""), advice, row);
 }

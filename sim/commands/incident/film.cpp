@@ -31,25 +31,13 @@ using BrokerChangeKind = world::BrokerChange::What;
 
 constexpr std::size_t most_messages = 60'000;
 
-// "1", "1 and 2", "1, 2 and 3".
-std::string listed(const std::vector<std::string>& words) {
-  std::string text;
-  for (std::size_t i = 0; i < words.size(); ++i) text += (i == 0 ? "" : i + 1 == words.size() ? " and " : ", ") + words[i];
-  return text;
-}
-
-std::string capital(std::string text) {
-  if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() = static_cast<char>(text.front() - 'a' + 'A');
-  return text;
-}
-
 // Some brokers or partitions as the subject of a sentence.
 struct FilmSubject {
   std::vector<std::string> numbers;
   std::string name{};  // "broker 0", "partitions 1 and 3", "all partitions"
 
   bool empty() const { return numbers.empty(); }
-  std::string with_verb(const char* one, const char* several) const { return capital(name) + (numbers.size() == 1 ? one : several); }
+  std::string with_verb(const char* one, const char* several) const { return analysis::capitalized(name) + (numbers.size() == 1 ? one : several); }
 };
 
 class Cutter {
@@ -69,7 +57,7 @@ class Cutter {
   }
 
   Film film(Moment& moment) {
-    film_.title = capital(played_.faults.empty() ? "no fault" : played_.faults.front().short_what);
+    film_.title = analysis::capitalized(played_.faults.empty() ? "no fault" : played_.faults.front().short_what);
     film_.cluster = cluster_.name;
     film_.length = played_.incident.length;
     film_.partition = static_cast<int>(shown_at(Instant{})) + 1;
@@ -234,7 +222,7 @@ class Cutter {
         numbers.push_back(std::to_string(loss.partition.index() - first_partition_ + 1));
     if (numbers.size() == partitions_ && partitions_ > 1) return {numbers, "all partitions"};
     if (numbers.size() > 6) return {numbers, std::to_string(numbers.size()) + " of " + std::to_string(partitions_) + " partitions"};
-    return {numbers, (numbers.size() > 1 ? "partitions " : "partition ") + listed(numbers)};
+    return {numbers, (numbers.size() > 1 ? "partitions " : "partition ") + analysis::listed(numbers)};
   }
 
   // Names the brokers that change in this way at this instant: "broker 0", "brokers 0 and 2".
@@ -243,17 +231,17 @@ class Cutter {
     for (const world::BrokerChange& change : played_.record.broker_changes)
       if (change.at == at && change.what == what && change.broker.index() >= first_broker_ && change.broker.index() < first_broker_ + film_.brokers.size())
         numbers.push_back(std::to_string(change.broker.index() - first_broker_));
-    return {numbers, (numbers.size() > 1 ? "brokers " : "broker ") + listed(numbers)};
+    return {numbers, (numbers.size() > 1 ? "brokers " : "broker ") + analysis::listed(numbers)};
   }
 
   void add_faults() {
     std::vector<std::string> before;
     for (const IncidentFault& fault : played_.faults)
       if (fault.from < Instant{}) before.push_back(fault.short_what);
-    if (!before.empty()) say({Instant{}, "", "The film begins during a fault.", capital(listed(before)) + '.'});
+    if (!before.empty()) say({Instant{}, "", "The film begins during a fault.", analysis::capitalized(analysis::listed(before)) + '.'});
     const std::vector<PlayedStart> starts = played_starts(played_, 1ns);
     for (const IncidentFault& fault : played_.faults) {
-      const std::string what = capital(fault.short_what);
+      const std::string what = analysis::capitalized(fault.short_what);
       std::string why;
       const FilmSubject lost = lost_at(fault.from, outages_), stuck = lost_at(fault.from, played_.record.quorum_losses);
       const FilmSubject gone = changed(fault.from, BrokerChangeKind::stopped);
@@ -313,7 +301,8 @@ class Cutter {
       for (const world::Step& step : run)
         if (const StepWords& words = words_of(step); words.caption != nullptr)
           add(step.at, words.mark, said_of(words.caption, step, run, played_), said_of(words.why, step, run, played_));
-    for (const auto& [at, what] : platform_story(played_)) add(at, "", capital(what) + '.', "The platform does this without operators.");
+    for (const auto& [at, what] : platform_story(played_))
+      add(at, "", analysis::capitalized(what) + '.', "The platform does this without operators.");
   }
 
   // Makes one caption of two: "Broker 0 resumes: clients can use partition 1 again."

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "analysis/stats/text.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -37,11 +38,7 @@ FilmStory::FilmStory(const world::Plan& plan, const world::GroupPlan& group, int
       heard_(group.members, long_ago),
       missing_(group.members) {}
 
-std::string FilmStory::Name(raft::Member member) const {
-  std::string name = names_[member];
-  if (!name.empty() && name.front() >= 'a' && name.front() <= 'z') name.front() = static_cast<char>(name.front() - 'a' + 'A');
-  return name;
-}
+std::string FilmStory::Name(raft::Member member) const { return analysis::capitalized(names_[member]); }
 
 void FilmStory::say(Instant at, const std::string& topic, std::string text, std::string why, std::string mark) {
   if (std::find(said_.begin(), said_.end(), topic) != said_.end()) return;

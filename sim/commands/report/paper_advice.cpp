@@ -230,7 +230,7 @@ Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer) {
   Needs on_one_platform = needs;
   on_one_platform.platforms.clear();
   std::string title = option_title(advice.choice->design, on_one_platform);
-  title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
+  title = analysis::uncapitalized(title);
   if (const Site& site = advice.choice->design.site; is_strategy(site, needs) && site.regions.size() == 1 && !site.is_own)
     title = site_words({.regions = site.regions}) + ", with " + title;
   if (!needs.platforms.empty()) title += ", on " + platform_called(Enum<Platform>::word(needs.runs_on()));

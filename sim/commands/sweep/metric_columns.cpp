@@ -80,7 +80,7 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
 std::string column_called(std::string_view name) {
   std::string title = column_heading(name, {}).title;
   const bool is_abbreviation = title.size() > 1 && std::isupper(static_cast<unsigned char>(title[1])) != 0;
-  if (!is_abbreviation) title[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(title[0])));
+  if (!is_abbreviation) title = analysis::uncapitalized(title);
   return title;
 }
 

@@ -1,7 +1,6 @@
 #include "sim/commands/sweep/points.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <cmath>
 #include <list>
 #include <map>
@@ -18,6 +17,7 @@
 #include "sim/run/figures/expect.hpp"
 #include "sim/run/simulator.hpp"
 #include "sim/run/source/unrest.hpp"
+#include "analysis/report/words.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -26,7 +26,7 @@ constexpr std::size_t kept = 64;
 constexpr std::size_t solver_bytes = std::size_t{64} << 20;
 
 std::string as_sentence(std::string text) {
-  text.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text.front())));
+  text = analysis::capitalized(text);
   return text.ends_with('.') ? text : text + '.';
 }
 

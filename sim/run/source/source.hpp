@@ -23,7 +23,7 @@ struct Inputs {
   std::string folder{};               // Paths in the scenario are relative to it.
   // The catalogue files that the scenario names, by their paths in it. Those that are missing here are read from `folder`.
   std::vector<SourceFile> catalogs{};
-  std::shared_ptr<const Basis> basis{};  // For a scenario with `from:`. with_basis() of import/from.hpp sets it.
+  std::shared_ptr<const Basis> basis{};  // For a scenario with `from:`. with_basis() of from.hpp sets it.
   // If set, it reads the files that the scenario names, for example from git. It has the parameters of read_text().
   std::function<Result<std::string>(const std::string&, std::size_t)> reader{};
   // Files of Kafka stand for the whole cluster, and not only for the controllers, unless the scenario names a profile. That needs a simulation.

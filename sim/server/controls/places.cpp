@@ -7,7 +7,7 @@
 
 #include "models/cost/great_circle.hpp"
 #include "scenarios/reader/catalog/clouds.hpp"
-#include "scenarios/reader/text/letters.hpp"
+#include "scenarios/reader/text/strings.hpp"
 #include "sim/commands/advise/offer.hpp"
 #include "sim/server/json_text.hpp"
 

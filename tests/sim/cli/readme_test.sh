@@ -107,7 +107,7 @@ done
 
 # Links lead to files and sections that exist. GitHub writes a section's name in lower case, with '-' between words and without other signs.
 sections() { sed -n 's/^##* //p' "$1" | tr 'A-Z ' 'a-z-' | tr -cd 'a-z0-9_\n-'; }
-for page in "$readme" $pages $(find "$tree/models" "$tree/analysis" "$tree/scenarios" -name README.md); do
+for page in "$readme" $pages $(find "$tree/models" "$tree/analysis" "$tree/scenarios" "$tree/sim" -name README.md); do
   for link in $(grep -o ']([^)]*)' "$page" | sed 's/^](//; s/)$//'); do
     target=$(dirname "$page")/${link%#*}
     [ "${link%#*}" ] || target=$page

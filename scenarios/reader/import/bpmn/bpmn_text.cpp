@@ -11,31 +11,11 @@ namespace {
 
 constexpr std::string_view xml_blanks = " \t\r\n";
 
-bool is_valid_utf8(std::string_view text) {
-  while (!text.empty()) {
-    const std::size_t length = static_cast<unsigned char>(text[0]) < 0x80 ? 1 : first_character(text).length;
-    if (length == 0) return false;
-    text.remove_prefix(length);
-  }
-  return true;
-}
-
 }  // namespace
 
 std::string decoded(const std::string& bytes) {
   std::string text = as_utf8(bytes);
-  if (is_valid_utf8(text)) return text;
-  // Windows-1252 differs from the first 256 characters of Unicode only in the 32 from 0x80.
-  constexpr std::u16string_view from_0x80 = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
-  static_assert(from_0x80.size() == 32);
-  std::string utf16 = "\xFF\xFE";
-  for (const char c : text) {
-    const unsigned byte = static_cast<unsigned char>(c);
-    const unsigned code = byte >= 0x80 && byte < 0xA0 ? from_0x80[byte - 0x80] : byte;
-    utf16 += static_cast<char>(code & 0xFF);
-    utf16 += static_cast<char>(code >> 8);
-  }
-  return as_utf8(std::move(utf16));
+  return valid_utf8(text) == text ? text : from_windows_1252(text);
 }
 
 std::optional<std::string> why_no_xml(std::string_view text) {

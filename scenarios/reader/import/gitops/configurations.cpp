@@ -9,6 +9,9 @@
 
 #include <fmt/format.h>
 
+#include <boost/archive/iterators/binary_from_base64.hpp>
+#include <boost/archive/iterators/transform_width.hpp>
+
 #include "scenarios/reader/import/gitops/kustomize.hpp"
 #include "scenarios/reader/import/gitops/recipe.hpp"
 #include "scenarios/reader/import/kubernetes/lists.hpp"
@@ -19,21 +22,17 @@ namespace {
 
 constexpr int most_searched_files = 200, most_searches = 1000;
 
-std::optional<std::string> from_base64(std::string_view text) {
-  static constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-  std::string out;
-  std::size_t bits = 0, count = 0;
-  for (const char c : text) {
-    if (c == '=' || c == '\n' || c == '\r' || c == ' ') continue;
-    const std::size_t digit = digits.find(c);
-    if (digit == std::string_view::npos) return std::nullopt;
-    bits = (bits << 6 | digit) & 0xffffU;
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    out += static_cast<char>(bits >> count & 0xffU);
+std::optional<std::string> from_base64(std::string text) {
+  namespace iterators = boost::archive::iterators;
+  using Bytes = iterators::transform_width<iterators::binary_from_base64<const char*>, 8, 6>;
+  std::erase_if(text, [](char c) { return c == '=' || c == '\n' || c == '\r' || c == ' '; });
+  const std::size_t length = text.size() * 6 / 8;
+  text.resize((text.size() + 3) / 4 * 4, 'A');  // Boost reads four digits at a time.
+  try {
+    return std::string(Bytes(text.data()), Bytes(text.data() + text.size())).substr(0, length);
+  } catch (const iterators::dataflow_exception&) {
+    return std::nullopt;
   }
-  return out;
 }
 
 void add_configurations(const SourceFile& file, Repository& repository, std::vector<Node>& all) {

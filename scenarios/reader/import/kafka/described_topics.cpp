@@ -4,9 +4,8 @@
 #include <array>
 #include <utility>
 
-#include <boost/algorithm/string/split.hpp>
-
 #include "scenarios/reader/import/kafka/config_def.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -14,12 +13,6 @@ namespace {
 constexpr const char* give_it_unchanged =
     "; give the unchanged output of 'kafka-topics --describe', and not a copy from a terminal that wraps "
     "lines";
-
-std::vector<std::string> split_at(std::string_view text, char separator) {
-  std::vector<std::string> pieces;
-  boost::algorithm::split(pieces, text, [&](char c) { return c == separator; });
-  return pieces;
-}
 
 bool contains(std::string_view line, std::string_view part) {
   return line.find(part) != std::string_view::npos;
@@ -44,7 +37,7 @@ Node word_after(const std::string& line, std::string_view label, const Place& pl
 Result<Node> described_config(const Node& list) {
   Node config = map_node(list.place);
   Place place = list.place;
-  for (const std::string& item : split_at(list.text.substr(0, list.text.find("MarkedForDeletion:")), ',')) {
+  for (const std::string& item : split(list.text.substr(0, list.text.find("MarkedForDeletion:")), ',')) {
     const std::size_t sign = item.find('=');
     const std::string value = kafka_string(item.substr(sign + 1));
     if (sign != std::string::npos)
@@ -96,7 +89,7 @@ bool may_be_rest_of_line(const std::string& line) {
 
 bool is_topic_description(std::string_view text) {
   if (!contains(text, "PartitionCount:") && !contains(text, "TopicId:")) return false;
-  for (const std::string& line : split_at(text, '\n')) {
+  for (const std::string& line : split(text, '\n')) {
     const std::string plain = kafka_string(line), rest = after_label(line, "Topic:", {}).text;
     if (plain.starts_with('#')) continue;
     if (contains(rest, "PartitionCount:") || contains(rest, "TopicId:"))
@@ -115,7 +108,7 @@ Result<DescribedTopics> read_described_topics(std::string_view text, const std::
   DescribedTopics all;
   Place place{file, 0, 1};
   bool may_be_cut = false;  // The last line of a topic may have more that the import would read.
-  for (const std::string& line : split_at(text, '\n')) {
+  for (const std::string& line : split(text, '\n')) {
     ++place.line;
     const bool has_topic = contains(line, "Topic:"), is_of_partition = contains(line, "Partition:");
     const bool has_label = std::ranges::any_of(labels, [&](auto label) { return contains(line, label); });

@@ -47,9 +47,6 @@ void resolve_rest(const Document& document, Scenario& scenario, Context& context
 // Calls all functions above in the right order.
 void resolve(const Document& document, const Catalogs& catalogs, Scenario& scenario, Context& context);
 
-// Whether the pattern matches the whole name. A '*' matches any text.
-bool glob(std::string_view pattern, std::string_view name);
-
 // Decodes and resolves a tree to which the settings have been applied. Errors, warnings and explanations stay in the context; without errors, the
 // scenario is complete except for its explanations and warnings.
 Scenario read_tree(const Node& root, const std::string& file, const Catalogs& catalogs, Context& context);

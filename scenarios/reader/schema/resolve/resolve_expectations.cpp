@@ -1,6 +1,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "scenarios/reader/schema/product_rules.hpp"
 #include "scenarios/reader/schema/resolve/resolve.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 
@@ -27,12 +28,6 @@ ValueKind value_kind_of(const analysis::KnownMetric& metric) {
   return ValueKind::number;
 }
 
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
-}
-
 // Finds a metric by its name. A cluster's name in front of it must already be removed.
 const analysis::KnownMetric* find_metric(std::string_view name) {
   return analysis::without_cluster(name) == name ? analysis::known_metric(name) : nullptr;
@@ -40,7 +35,7 @@ const analysis::KnownMetric* find_metric(std::string_view name) {
 
 std::optional<double> read_yearly(std::string_view text) {
   for (const std::string_view unit : {"/year", " a year"})
-    if (text.ends_with(unit)) return read_number(trimmed(text.substr(0, text.size() - unit.size())));
+    if (text.ends_with(unit)) return read_number(without_margins(text.substr(0, text.size() - unit.size())));
   const std::optional<double> per_s = read_number(text) ? std::nullopt : read_rate(text);
   return per_s ? std::optional(*per_s * seconds(year)) : read_number(text);
 }
@@ -132,7 +127,7 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
   }
   using enum Expectation::Comparison;
   expectation.comparison = text[at] == '>' ? (has_equals ? at_least : greater) : (has_equals ? at_most : less);
-  expectation.metric = trimmed(text.substr(0, at));
+  expectation.metric = without_margins(text.substr(0, at));
   std::string_view name = expectation.metric;
   // With several clusters, a metric may begin with the name of one. That reading comes first: a cluster may be called "rto".
   for (const auto& cluster : scenario.clusters) {
@@ -152,7 +147,7 @@ void read_expectation(const Written<std::string>& written, Scenario& scenario, C
     return;
   }
   if (metric->section == "topics" && !check_topic(name, metric->name, expectation, scenario, context)) return;
-  const std::string_view value = trimmed(text.substr(at + (has_equals ? 2 : 1)));
+  const std::string_view value = without_margins(text.substr(at + (has_equals ? 2 : 1)));
   if (metric->quantity == analysis::Quantity::rate && means_bytes(expectation, value, scenario)) {
     metric = find_metric(analysis::in_bytes(std::string(name)));
     name = metric->name;

@@ -9,6 +9,7 @@
 #include "scenarios/reader/schema/layout.hpp"
 #include "scenarios/reader/schema/resolve/machines.hpp"
 #include "scenarios/reader/schema/resolve/resolve.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 
@@ -286,26 +287,6 @@ void resolve_distances(const Document& document, const Catalogs& catalogs, Scena
 }
 
 }  // namespace
-
-bool glob(std::string_view pattern, std::string_view name) {
-  std::size_t p = 0, n = 0, star = std::string_view::npos, mark = 0;
-  while (n < name.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      mark = n;
-    } else if (p < pattern.size() && pattern[p] == name[n]) {
-      ++p;
-      ++n;
-    } else if (star != std::string_view::npos) {
-      p = star + 1;
-      n = ++mark;
-    } else {
-      return false;
-    }
-  }
-  while (p < pattern.size() && pattern[p] == '*') ++p;
-  return p == pattern.size();
-}
 
 topology::LinkLaw one_way(const RoundTrip& trip, double fixed_share) {
   topology::LinkLaw law;

@@ -10,6 +10,7 @@
 #include "scenarios/reader/schema/resolve/resolve.hpp"
 #include "scenarios/reader/schema/shorthand/tree.hpp"
 #include "scenarios/reader/text/quantity.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 namespace {

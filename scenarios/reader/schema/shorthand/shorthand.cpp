@@ -13,6 +13,7 @@
 #include "scenarios/reader/schema/resolve/resolve.hpp"
 #include "scenarios/reader/schema/shorthand/shape.hpp"
 #include "scenarios/reader/schema/shorthand/tree.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios {
 

@@ -59,7 +59,7 @@ std::vector<BoardOption> board_options(const Advice& advice) {
 
 // "A standby" continues a sentence as "a standby". No title begins with a name.
 std::string as_label(std::string title, const Needs& needs) {
-  title.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(title.front())));
+  title = analysis::uncapitalized(title);
   if (const std::size_t platform = title.rfind(", "); platform != std::string::npos && !needs.platforms.empty()) title.replace(platform, 2, " on ");
   return title;
 }

@@ -168,7 +168,7 @@ std::string choice_gives_up(const Advice& advice) {
     const analysis::DesignStanding rival(scorecard_metrics(one->candidate, advice.needs), one->candidate.verdict.kind, cluster);
     if (!analysis::safest_rival(own, {&rival, 1})) continue;
     std::string name = analysis::plain(one->title);
-    name.front() = static_cast<char>(std::tolower(static_cast<unsigned char>(name.front())));
+    name = analysis::uncapitalized(name);
     return less_safe_said(own, rival, '\'' + name + '\'');
   }
   return {};

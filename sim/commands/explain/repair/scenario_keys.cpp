@@ -12,7 +12,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/reader/schema/product_rules.hpp"
 #include "scenarios/reader/schema/shorthand/shorthand.hpp"
-#include "scenarios/reader/text/letters.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios::repair {
 namespace {

@@ -13,7 +13,7 @@
 #include "analysis/report/words.hpp"
 #include "scenarios/reader/catalog/clouds.hpp"
 #include "scenarios/reader/schema/product_rules.hpp"
-#include "scenarios/reader/text/letters.hpp"
+#include "scenarios/reader/text/strings.hpp"
 #include "scenarios/reader/text/quantity.hpp"
 #include "scenarios/reader/translate/cannot_work.hpp"
 #include "scenarios/reader/translate/deployment_of.hpp"

@@ -1,5 +1,4 @@
-// The clusters of one world whose partitions keep in-sync replicas. Their types are in models/world/in_sync, so a change
-// of them changes no installed header.
+// The clusters of one world whose partitions keep in-sync replicas.
 #pragma once
 
 #include <cstdint>

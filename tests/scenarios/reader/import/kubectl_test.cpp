@@ -121,8 +121,8 @@ TEST(ImportKubectl, KeepsBrokersTogetherThatShareANode) {
   for (const auto& [node, brokers] : brokers_on) EXPECT_EQ(brokers, 2);
 }
 
-std::string utf16(const std::string& text, bool little, bool mark) {
-  std::string out = !mark ? "" : little ? "\xFF\xFE" : "\xFE\xFF";
+std::string utf16(const std::string& text, bool little) {
+  std::string out = little ? "\xFF\xFE" : "\xFE\xFF";
   for (const char c : text) out += little ? std::string{c, '\0'} : std::string{'\0', c};
   return out;
 }
@@ -139,8 +139,8 @@ TEST(ImportKubectl, ReadsSeveralListsOfOneFile) {
     return std::regex_replace(values, std::regex(" +\n"), "\n");
   };
   const std::string appended = nodes + pods + sets, separated = "---\n" + nodes + "\n---\n" + pods + "---\n" + sets;
-  for (const std::string& text : {appended, separated, "\xEF\xBB\xBF" + appended, utf16(appended, true, true), utf16(appended, true, false),
-                                  utf16(appended, false, true), utf16(separated, false, false)}) {
+  for (const std::string& text :
+       {appended, separated, "\xEF\xBB\xBF" + appended, utf16(appended, true), utf16(separated, false), utf16(nodes, true) + utf16(pods + sets, true)}) {
     const Imported imported = import_kubectl({{"all.json", text}});
     EXPECT_EQ(imported.errors, "");
     EXPECT_EQ(values_of(imported), values_of(expected));

@@ -21,6 +21,7 @@
 #include "sim/run/source/catalog_files.hpp"
 #include "sim/run/tally.hpp"
 #include "tests/support/source_path.hpp"
+#include "scenarios/reader/text/strings.hpp"
 
 namespace nines::scenarios::effects {
 namespace {
@@ -39,13 +40,6 @@ const Node& at(const Node& map, const std::string& key) {
   static const Node nothing;
   const Node* found = map.find(key);
   return found == nullptr ? nothing : *found;
-}
-
-std::vector<std::string> split(const std::string& text, char separator) {
-  std::vector<std::string> parts;
-  std::istringstream in(text);
-  for (std::string part; std::getline(in, part, separator);) parts.push_back(part);
-  return parts;
 }
 
 Node read_cases(const std::string& name) {
