@@ -11,7 +11,7 @@ void messages(benchmark::State& state, const raft::Profile& profile) {
   flow.run_until(Instant{1s});
   const std::uint64_t before = flow.messages();
   for (auto _ : state) flow.run_until(Instant{11s});
-  report(state, flow.messages() - before, flow.fingerprint() & 0xffff'ffff);
+  report(state, flow.messages() - before, flow.core(0).commit());
 }
 
 // Up to 512 appends on their way to a follower, each follower's disk before its answer, the leader's beside replication.

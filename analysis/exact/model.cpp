@@ -390,8 +390,4 @@ void Watch::review(const std::vector<std::uint32_t>& brokers) {
   }
 }
 
-bool Watch::any_lost() const {
-  return std::any_of(lost_.begin(), lost_.end(), [](std::size_t lost) { return lost > 0; });
-}
-
 }  // namespace nines::analysis

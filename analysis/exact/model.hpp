@@ -133,7 +133,6 @@ class Watch {
 
   bool lost(std::size_t cluster, std::size_t partition) const { return alike_[alike_of_[cluster][partition]].is_lost; }
   std::size_t lost_of(std::size_t cluster) const { return lost_[cluster]; }  // Partitions without a quorum.
-  bool any_lost() const;
   bool has_quorum(const std::vector<std::uint32_t>& voters, quorum::WriteRule writes = {}) const;
 
  private:

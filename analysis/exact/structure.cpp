@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "models/base/check.hpp"
@@ -179,73 +178,6 @@ std::vector<double> Diagram::probabilities(std::span<const double> failed) const
   evaluate(failed, below);
   std::transform(roots_.begin(), roots_.end(), each.begin(), [&](std::uint32_t root) { return below[root]; });
   return each;
-}
-
-// Birnbaum's is summed where the element is decided: high - low there differ by more than the two totals do.
-std::vector<Importance> Diagram::importance(std::span<const double> failed) const {
-  std::vector<double> below;
-  evaluate(failed, below);
-  const double total = below[roots_.front()];
-  std::vector<Importance> all(failed.size());
-  std::vector<double> reached(nodes_.size(), 0.0);
-  reached[roots_.front()] = 1;
-  for (std::size_t i = nodes_.size(); i-- > 2;) {
-    if (reached[i] == 0) continue;
-    const std::uint32_t element = order_[nodes_[i].level];
-    const double p = failed[element];
-    all[element].birnbaum += reached[i] * (below[nodes_[i].high] - below[nodes_[i].low]);
-    reached[nodes_[i].high] += reached[i] * p;
-    reached[nodes_[i].low] += reached[i] * (1 - p);
-  }
-  std::vector<double> given(failed.begin(), failed.end());
-  for (std::size_t e = 0; e < failed.size(); ++e) {
-    given[e] = 1;
-    const double if_failed = probability(given);
-    given[e] = 0;
-    const double if_works = probability(given);
-    given[e] = failed[e];
-    all[e].criticality = all[e].birnbaum * failed[e] / total;
-    all[e].diagnostic = failed[e] * if_failed / total;
-    all[e].achievement = if_failed / total;
-    all[e].reduction = if_works > 0 ? total / if_works : std::numeric_limits<double>::infinity();
-  }
-  return all;
-}
-
-// Minimal solutions by Rauzy's decomposition (Reliability Engineering and System Safety 40, 1993), cut off at `order`: the sets without the
-// element, and those with it that none of the former is part of.
-std::vector<CutSet> Diagram::cut_sets(std::size_t order) const {
-  using Sets = std::set<CutSet>;
-  const auto has_part_in = [](const CutSet& set, const Sets& others) {
-    for (std::size_t mask = 0; mask < std::size_t{1} << set.size(); ++mask) {
-      CutSet part;
-      for (std::size_t b = 0; b < set.size(); ++b)
-        if ((mask >> b & 1) != 0) part.push_back(set[b]);
-      if (others.contains(part)) return true;
-    }
-    return false;
-  };
-  std::vector<char> needed(nodes_.size(), 0);
-  needed[roots_.front()] = 1;
-  for (std::size_t i = nodes_.size(); i-- > 2;)
-    if (needed[i] != 0) needed[nodes_[i].high] = needed[nodes_[i].low] = 1;
-  std::vector<Sets> sets(nodes_.size());
-  sets[failed_always].insert(CutSet{});
-  for (std::size_t i = 2; i < nodes_.size(); ++i) {
-    if (needed[i] == 0) continue;
-    const std::uint32_t element = order_[nodes_[i].level];
-    const Sets& without = sets[nodes_[i].low];
-    sets[i] = without;
-    for (const CutSet& rest : sets[nodes_[i].high]) {
-      if (rest.size() + 1 > order || has_part_in(rest, without)) continue;
-      CutSet with = rest;
-      with.insert(std::lower_bound(with.begin(), with.end(), element), element);
-      sets[i].insert(std::move(with));
-    }
-  }
-  std::vector<CutSet> found(sets[roots_.front()].begin(), sets[roots_.front()].end());
-  std::stable_sort(found.begin(), found.end(), [](const CutSet& a, const CutSet& b) { return a.size() < b.size(); });
-  return found;
 }
 
 }  // namespace nines::analysis

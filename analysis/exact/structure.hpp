@@ -48,14 +48,11 @@ class Diagram {
   double probability(std::span<const double> failed) const;
   // The same of each structure. All other functions answer for the first one.
   std::vector<double> probabilities(std::span<const double> failed) const;
-  // Of every element of `failed`, also of those that do not occur.
-  std::vector<Importance> importance(std::span<const double> failed) const;
-  // The minimal sets of at most `order` elements whose failure is the system's: the smaller first, then ascending.
-  std::vector<CutSet> cut_sets(std::size_t order) const;
   std::size_t nodes() const { return nodes_.size(); }  // Also those that were only needed on the way.
 
  private:
   friend class DiagramBuilder;
+  friend class DiagramMeasures;  // A reference of the tests.
   struct Node {
     std::uint32_t level = 0;  // Into order_.
     std::uint32_t high = 0;   // Where the element has failed.

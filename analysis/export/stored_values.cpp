@@ -83,8 +83,8 @@ void write_alarms(LabelledFile& file, const std::string& group, const std::vecto
     kinds.emplace_back(key_of(alarm.kind));
     clusters.push_back(alarm.cluster);
     texts.push_back(alarm.text);
-    facts.push_back(alarm.parts().fact);
-    summaries.push_back(alarm.parts().summary);
+    facts.push_back(alarm.text.fact);
+    summaries.push_back(alarm.text.summary);
     std::string& words = subjects.emplace_back();
     for (const std::string& subject : alarm.subjects) words += (words.empty() ? "" : " ") + subject;
   }
@@ -115,7 +115,7 @@ std::vector<Alarm> read_alarms(hdf5::Reader& reader, const std::string& group) {
     }
     const Wording parts = has_parts ? stored_wording(texts[i], facts[i], summaries[i]) : wording_of_old_alarm(*kind, texts[i]);
     std::istringstream words(subjects[i]);
-    all.push_back(worded_alarm(*kind, clusters[i], parts, {std::istream_iterator<std::string>(words), {}}));
+    all.push_back({*kind, clusters[i], parts, {std::istream_iterator<std::string>(words), {}}});
   }
   return all;
 }

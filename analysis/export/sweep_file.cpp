@@ -213,7 +213,7 @@ void SweepFile::put_alarms(std::uint64_t point, const std::vector<Alarm>& alarms
       alarm_index_ = file_.column({"point_alarms/index", {"raised"}, "index along `alarm`", "", {}}, Type::int32, {});
     }
     const auto [known, is_new] = alarms_.try_emplace({alarm.kind, alarm.cluster, alarm.text}, static_cast<std::int64_t>(alarms_.size()));
-    if (is_new) alarm_wordings_.push_back(alarm.parts());
+    if (is_new) alarm_wordings_.push_back(alarm.text);
     file_.append(alarm_point_, std::array{static_cast<std::int64_t>(point)});
     file_.append(alarm_index_, std::array{known->second});
     kinds.insert(alarm.kind);
@@ -237,7 +237,7 @@ void SweepFile::finish_texts() {
   std::vector<Alarm> alarms(alarms_.size());
   for (const auto& [alarm, index] : alarms_) {
     const auto at = static_cast<std::size_t>(index);
-    alarms[at] = worded_alarm(std::get<0>(alarm), std::get<1>(alarm), alarm_wordings_[at]);
+    alarms[at] = Alarm{std::get<0>(alarm), std::get<1>(alarm), alarm_wordings_[at]};
   }
   file_.dimension("point_alarms/raised", alarm_rows_);
   write_alarms(file_, "point_alarms", alarms);

@@ -16,7 +16,7 @@ Alarm overload_alarm(const Subject::Cluster& cluster, const std::string& prefix,
   std::string text = prefix + "The cluster sustains " + (cluster.is_load_assumed ? "the assumed" : "its") + " load of ";
   text += carried_said(cluster.demand_per_s, cluster.command_bytes) + " only " + percent_up(carried_share) + " of the time";
   if (cluster.is_load_assumed)
-    return worded_alarm(Alarm::Kind::conditional, cluster.name, text + '.' + as_hint(" Set your own load with --load."), {capacity_subject});
+    return Alarm{Alarm::Kind::conditional, cluster.name, text + '.' + as_hint(" Set your own load with --load."), {capacity_subject}};
   text += cluster.words.say(". It is overloaded when {broker}s are down or slow, or when leaders have moved.");
   return {Alarm::Kind::often_overloaded, cluster.name, text};
 }
@@ -24,9 +24,7 @@ Alarm overload_alarm(const Subject::Cluster& cluster, const std::string& prefix,
 }  // namespace
 
 void raise_alarm(Alarm alarm, Report& report) {
-  if (std::find(report.alarms.begin(), report.alarms.end(), alarm.text) != report.alarms.end()) return;
-  report.alarms.push_back(alarm.text);
-  report.raised.push_back(std::move(alarm));
+  if (std::ranges::count(report.alarms, alarm.text, &Alarm::text) == 0) report.alarms.push_back(std::move(alarm));
 }
 
 bool is_often_overloaded(const Metric* uptime, const Metric* demand_met) {
@@ -46,7 +44,7 @@ std::vector<Alarm> load_alarms(const Report& report) {
   std::vector<Alarm> alarms;
   const bool several = report.subject.clusters.size() > 1;
   for (const Subject::Cluster& cluster : report.subject.clusters) {
-    if (has_conditional_capacity(report.raised, cluster.name)) continue;
+    if (has_conditional_capacity(report.alarms, cluster.name)) continue;
     const auto metric = [&](const char* name) { return find(report.metrics, several ? cluster.name + '.' + name : name); };
     const std::string of = several ? plain(cluster.name) + ": " : std::string();
     const Metric *carried = metric(named::throughput_healthy), *met = metric(named::demand_met);
@@ -58,7 +56,7 @@ std::vector<Alarm> load_alarms(const Report& report) {
   }
   // The report may already have an alarm, with further details at its end.
   std::erase_if(alarms, [&](const Alarm& alarm) {
-    const auto extends_it = [&](const std::string& text) { return text.starts_with(alarm.text + ' '); };
+    const auto extends_it = [&](const Alarm& known) { return known.text.text.starts_with(alarm.text.text + ' '); };
     return std::ranges::any_of(report.alarms, extends_it);
   });
   return alarms;

@@ -111,7 +111,7 @@ AnswerLine availability_line(const ClusterFigures& figures) {
   if (down != nullptr && down->high) line.words += ": at most " + time_said(60 * *down->high) + " of downtime a year";
   if (up->value || !up->low) return line;
   if (up->origin == Origin::approximated)
-    line.set_words(line.words + " (the analytical method gives only this bound" + as_hint(", so use --method simulate") + ")");
+    line.words += " (the analytical method gives only this bound" + as_hint(", so use --method simulate") + ")";
   else
     line.words += " (95 % bound: no outage was seen)";
   return line;
@@ -164,7 +164,7 @@ AnswerLine quorum_loss_line(const ClusterFigures& figures) {
 AnswerLine layout_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Layout", .words = {}};
   if (figures.cluster.layout == Subject::Cluster::Layout::pinned)
-    line.set_words(figures.cluster.words.say("assumes {broker}s pinned to zones") + as_hint("; if not, set 'spread: scheduler'"));
+    line.words = figures.cluster.words.say("assumes {broker}s pinned to zones") + as_hint("; if not, set 'spread: scheduler'");
   if (figures.cluster.layout == Subject::Cluster::Layout::median) line.words = "the figures are for the median of the scheduler's possible layouts";
   return line;
 }
@@ -338,12 +338,11 @@ AnswerLine retention_line(const ClusterFigures& figures) {
   if (!retention) return {};
   const std::string needed = time_said(retention->needed_s);
   if (!retention->kept_s)
-    return worded_line("Backups", "assumed to be kept for the " + needed + " that it takes to notice a mistake" + as_hint("; set 'costs.backups.kept'"));
+    return {"Backups", "assumed to be kept for the " + needed + " that it takes to notice a mistake" + as_hint("; set 'costs.backups.kept'")};
   const std::string reach = "kept for up to " + time_said(*retention->kept_s);
   if (retention->is_enough)
     return {"Backups", reach + ". The model assumes that operators undo a mistake after " + needed + ", and lose the work done since"};
-  return worded_line("Backups", reach + ", but undoing a mistake needs a backup that is " + needed + " old" + as_hint(": raise 'costs.backups.kept'"),
-                     AnswerLine::Mark::bad);
+  return {"Backups", reach + ", but undoing a mistake needs a backup that is " + needed + " old" + as_hint(": raise 'costs.backups.kept'"), AnswerLine::Mark::bad};
 }
 
 bool requires_recovery(const std::vector<Expectation>& requirements) {
@@ -396,7 +395,7 @@ std::optional<AnswerLine> assumed_said(const Metric* assumed, const std::string&
   if (!cluster.empty()) words += " of " + plain(cluster);
   words += " comes from faults whose rate or duration is assumed, not measured";
   if (!assumed->detail.empty()) words += ". Among these faults, " + assumed->detail + " cause the most downtime";
-  return worded_line("Assumed", words + as_hint(". Set your own rates under 'faults:', or estimate them from your outage logs with 'nines fit'"));
+  return AnswerLine{"Assumed", words + as_hint(". Set your own rates under 'faults:', or estimate them from your outage logs with 'nines fit'")};
 }
 
 void add_line(AnswerLine line, std::vector<AnswerLine>& lines) {

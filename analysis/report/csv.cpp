@@ -26,9 +26,9 @@ std::string csv(const Report& report) {
   return out;
 }
 
-std::string csv(const std::vector<Book::Design>& designs) {
+std::string csv(const std::vector<DesignFigures>& designs) {
   std::string out = std::string("design,") + csv_columns_of_metrics;
-  for (const Book::Design& design : designs)
+  for (const DesignFigures& design : designs)
     for (const Metric& metric : design.metrics) out += field(design.name) + ',' + csv_row(metric);
   return out;
 }

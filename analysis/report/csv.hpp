@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 
 namespace nines::analysis {
 
@@ -12,6 +12,6 @@ inline constexpr const char* csv_columns_of_metrics = "metric,value,low,high,uni
 std::string csv_row(const Metric& metric);  // It ends with a line break.
 
 // One row for each metric of each design. The column `design` is followed by the columns of a single run's CSV.
-std::string csv(const std::vector<Book::Design>& designs);
+std::string csv(const std::vector<DesignFigures>& designs);
 
 }  // namespace nines::analysis

@@ -5,7 +5,7 @@
 #include "analysis/report/board/views.hpp"
 #include "analysis/report/product_lines.hpp"
 #include "analysis/report/report.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "analysis/report/verdict_scope.hpp"
 #include "analysis/stats/metric_json.hpp"
@@ -56,14 +56,7 @@ Json verdict_json(const DesignVerdict& verdict) {
           {"scope", scope_json(verdict.scope)}};
 }
 
-Json table_json(const AnswerTable& table) {
-  Json headings = Json::array();
-  for (const AnswerTable::Heading& heading : table.headings)
-    headings.push_back({{"title", heading.title}, {"unit", heading.unit}, {"align", heading.align == AnswerTable::Align::right ? "right" : "left"}});
-  return {{"headings", headings}, {"rows", table.rows}, {"keys", table.keys}, {"notes", table.notes}};
-}
-
-Json sheet_json(const Sheet& sheet) {
+Json sheet_json(const Table& sheet) {
   Json units = Json::object(), rows = Json::array();
   for (const Column& column : sheet.columns)
     if (!column.unit.empty()) units[column.key] = column.unit;
@@ -113,9 +106,9 @@ std::string json(const Report& report) {
   out["self_check"] = nullptr;
   for (const SelfCheck& check : report.self_checks) out["self_check"][check.cluster] = check_json(check);
   out["answer"] = sentences(short_answer(report));
-  out["alarms"] = json_of<Json>(report.raised);
+  out["alarms"] = json_of<Json>(report.alarms);
   // With the subjects and the loads, the file can be one side of a gate.
-  for (std::size_t i = 0; i < report.raised.size(); ++i) out["alarms"][i]["subjects"] = report.raised[i].subjects;
+  for (std::size_t i = 0; i < report.alarms.size(); ++i) out["alarms"][i]["subjects"] = report.alarms[i].subjects;
   for (const Subject::Cluster& cluster : report.subject.clusters) out["clusters"].push_back(cluster_json(cluster));
   out["metrics"] = json_of<Json>(report.metrics);
   out["expect"] = Json::array();
@@ -126,6 +119,17 @@ std::string json(const Report& report) {
   out["scorecard"] = sheet_json(scorecard_sheet(scorecard_of({&report.metrics, verdict_of(report), &report.subject})));
   // Names come from the user's file: what is not UTF-8 in them is replaced, not thrown.
   return out.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
+}
+
+std::string answer_table_json(const Table& table) {
+  Json headings = Json::array(), rows = Json::array();
+  for (const Column& column : table.columns)
+    headings.push_back({{"title", column.title}, {"unit", column.subtitle}, {"align", column.has_figures() ? "right" : "left"}});
+  for (const TableRow& row : table.rows) {
+    Json& texts = rows.emplace_back(Json::array());
+    for (const Cell& cell : row) texts.push_back(cell.text);
+  }
+  return Json{{"headings", headings}, {"rows", rows}, {"keys", table.keys}, {"notes", table.notes}}.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 std::string json(const Book& book) {
@@ -141,15 +145,15 @@ std::string json(const Book& book) {
     all["build"] = book.build;
     Json& parts = all["answer_parts"] = {{"alarms", book.answer.alarms}, {"sentences", book.answer.sentences}, {"lines", Json::array()}};
     for (const AnswerLine& line : book.answer.lines) parts["lines"].push_back({{"figure", line.figure}, {"words", line.words}});
-    if (!book.answer.table.rows.empty()) parts["table"] = table_json(book.answer.table);
-    if (!book.answer.losses.rows.empty()) parts["losses"] = table_json(book.answer.losses);
+    if (!book.answer.table.rows.empty()) parts["table"] = Json::parse(answer_table_json(book.answer.table));
+    if (!book.answer.losses.rows.empty()) parts["losses"] = Json::parse(answer_table_json(book.answer.losses));
   }
-  for (const Book::Design& design : book.designs) {
+  for (const DesignFigures& design : book.designs) {
     all["evaluations"].push_back({{"name", design.name}, {"alarms", json_of<Json>(design.alarms)}, {"metrics", json_of<Json>(design.metrics)}});
-    if (design.verdict) all["evaluations"].back()["design_verdict"] = verdict_json(*design.verdict);
-    all["evaluations"].back()["scorecard"] = sheet_json(scorecard_sheet(scorecard_of({&design.metrics, design.verdict.value_or(DesignVerdict{})})));
+    all["evaluations"].back()["design_verdict"] = verdict_json(design.verdict);
+    all["evaluations"].back()["scorecard"] = sheet_json(scorecard_sheet(scorecard_of({&design.metrics, design.verdict})));
   }
-  for (const Sheet& sheet : book.sheets) all[sheet.key] = sheet_json(sheet);
+  for (const Table& sheet : book.sheets) all[sheet.key] = sheet_json(sheet);
   if (book.answer.board) all["board"] = Json::parse(board::json(*book.answer.board));
   return all.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }

@@ -65,7 +65,7 @@ std::vector<std::string> names_of_obstacle(const Alarm& alarm) {
   for (const std::string& subject : alarm.subjects)
     if (const char* name = name_of_subject(alarm.kind, subject)) names.emplace_back(name);
   if (!names.empty() && names.size() == alarm.subjects.size()) return names;
-  std::string summary = alarm.parts().summary;
+  std::string summary = alarm.text.summary;
   if (summary.ends_with('.')) summary.pop_back();
   return {std::move(summary)};
 }

@@ -75,9 +75,7 @@ AnswerLine evidence_line(const ClusterFigures& figures) {
   return line;
 }
 
-AnswerLine standby_line(const ClusterFigures& figures) {
-  return worded_line("Standby", wording_of(figures.cluster.standby, figures.cluster.standby_wording));
-}
+AnswerLine standby_line(const ClusterFigures& figures) { return {"Standby", figures.cluster.standby}; }
 
 AnswerLine power_loss_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Power loss", .words = {}};
@@ -86,9 +84,8 @@ AnswerLine power_loss_line(const ClusterFigures& figures) {
   line.words = "up to " + exact_time_said(risk.seconds) + " of acknowledged data is lost if " + (risk.needs_all ? "all" : "a majority of the") +
                " replicas lose power";
   if (risk.per_year > 0) line.words += ". This happens about " + once_in(risk.per_year);
-  const Wording remedy = wording_of(risk.remedy, risk.wording);
   const char* const purpose = ". To avoid this data loss, ";
-  line.set_words(line.words + (remedy.fact.empty() ? as_hint(purpose) : purpose) + remedy);
+  line.words += (risk.remedy.fact.empty() ? as_hint(purpose) : purpose) + risk.remedy;
   if (!risk.needs_all) line.mark = AnswerLine::Mark::bad;
   return line;
 }
@@ -112,7 +109,8 @@ AnswerLine in_sync_line(const ClusterFigures& figures) {
 AnswerLine update_line(const ClusterFigures& figures) {
   AnswerLine line{.figure = "Updates", .words = {}};
   if (const double wait_s = figures.cluster.assumed_readiness_s; wait_s > 0)
-    line.set_words("each broker is assumed to be ready " + time_said(wait_s) + " after it has joined" + as_hint(". To change this, set cluster.start.readyAfter"));
+    line.words = "each broker is assumed to be ready " + time_said(wait_s) + " after it has joined" +
+                 as_hint(". To change this, set cluster.start.readyAfter");
   return line;
 }
 
@@ -122,7 +120,7 @@ AnswerLine unsealing_line(const ClusterFigures& figures) {
   const auto [planned_s, unplanned_s, wait_s] = *figures.cluster.unsealing;
   line.words = "by hand: " + time_said(unplanned_s) + " after a crash" + (wait_s > 0 ? ", plus " + time_said(wait_s) + " until working hours" : "") +
                ", " + time_said(planned_s) + " after planned work (assumed)";
-  line.set_words(line.words + as_hint(". If you use auto-unseal, set 'cluster.unseal: auto'"));
+  line.words += as_hint(". If you use auto-unseal, set 'cluster.unseal: auto'");
   return line;
 }
 

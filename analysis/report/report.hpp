@@ -46,9 +46,8 @@ struct Omission {
     whole,            // Each cluster meets a requirement, and all together may not.
   };
   Kind kind = Kind::unread;
-  std::string words;  // What the model covers, the name of the setting, or a sentence on all clusters.
+  Wording words;  // What the model covers, the name of the setting, or a sentence on all clusters.
   Place place{};
-  Wording wording{};  // The parts of `words`, if they have a hint. See wording_of().
 };
 
 // What a verdict rests on.
@@ -105,10 +104,9 @@ struct Subject {
     std::optional<InSyncFacts> in_sync{};
     double command_bytes = 0;                // Above 0, throughput is said in bytes a second.
     std::string clients{}, short_clients{};  // Their library and its settings. Empty without a library.
-    std::string standby{};                   // What feeds its hot standby, and when people use it.
+    Wording standby{};                       // What feeds its hot standby, and when people use it.
     double peak_per_s = 0;                   // 0: the scenario names none above its load.
     double assumed_readiness_s{};            // How long rolling updates wait for each broker, if that is assumed; otherwise 0.
-    Wording standby_wording{};               // The parts of `standby`. See wording_of().
   };
   std::vector<Cluster> clusters;
   std::string price;                  // "652 USD", "at least 652 USD"; empty where there is no bill.
@@ -131,8 +129,7 @@ struct Report {
   std::vector<std::string> warnings;   // Sentences; below the table.
   std::optional<double> wall_s;        // Only people see it: outputs for programs are the same bytes every time.
   Subject subject{};
-  std::vector<std::string> alarms{};  // Sentences that must be read before the figures are relied on.
-  std::vector<Alarm> raised{};        // The same alarms as values.
+  std::vector<Alarm> alarms{};  // They must be read before the figures are relied on.
   // By cluster: the share of all requests that each failure mode fails. Empty unless years were simulated that have these sums.
   std::vector<std::map<std::string, double>> request_losses{};
   // The metrics as they would be if the design had none of the problems in its alarms. Empty if these change no figure. No output shows them.
@@ -145,6 +142,5 @@ enum class Color : std::uint8_t { off, on };
 std::string figures(const Report& report, Color color, const std::vector<std::string>& sections = {});
 std::string json(const Report& report);
 std::string csv(const Report& report);
-std::string markdown(const Report& report);
 
 }  // namespace nines::analysis

@@ -95,14 +95,15 @@ std::string reworded(std::string_view text, const ProductWords& words) {
 
 ShortAnswer reworded(ShortAnswer answer, const ProductWords& words) {
   const auto one = [&](std::string& text) { text = reworded(text, words); };
-  for (auto* texts : {&answer.alarms, &answer.sentences, &answer.table.notes, &answer.losses.notes}) std::ranges::for_each(*texts, one);
   const auto of_part = [&](const std::string& part) { return reworded(part, words); };
-  for (Wording& parts : answer.wordings) parts = parts.changed(of_part);
+  for (auto* texts : {&answer.table.notes, &answer.losses.notes}) std::ranges::for_each(*texts, one);
+  for (auto* messages : {&answer.alarms, &answer.sentences})
+    for (Wording& message : *messages) message = message.changed(of_part);
   for (AnswerLine& line : answer.lines) {
     one(line.figure);
-    line.set_words(line.parts().changed(of_part));
+    line.words = line.words.changed(of_part);
   }
-  for (AnswerTable::Heading& heading : answer.table.headings) one(heading.title);
+  for (Column& column : answer.table.columns) one(column.title);
   return answer;
 }
 
@@ -110,15 +111,17 @@ Book reworded(Book book, const ProductWords& words) {
   const auto one = [&](std::string& text) { text = reworded(text, words); };
   const auto all = [&](std::vector<std::string>& texts) { std::for_each(texts.begin(), texts.end(), one); };
   book.answer = reworded(std::move(book.answer), words);
-  for (auto* texts : {&book.brief.alarms, &book.brief.sentences, &book.headline, &book.notes}) all(*texts);
-  for (Sheet& sheet : book.sheets) {
+  for (auto* messages : {&book.brief.alarms, &book.brief.sentences})
+    for (Wording& message : *messages) message = message.changed([&](const std::string& part) { return reworded(part, words); });
+  for (auto* texts : {&book.headline, &book.notes}) all(*texts);
+  for (Table& sheet : book.sheets) {
     one(sheet.title);
     one(sheet.method);
     all(sheet.notes);
     for (Column& column : sheet.columns) one(column.title);
     for (std::vector<Cell>& row : sheet.rows)
       for (std::size_t c = 0; c < std::min(row.size(), sheet.columns.size()); ++c)
-        if (!sheet.columns[c].is_verbatim && row[c].text.find(' ') != std::string::npos) one(row[c].text);
+        if (sheet.columns[c].content != Column::Content::verbatim && row[c].text.find(' ') != std::string::npos) one(row[c].text);
   }
   return book;
 }

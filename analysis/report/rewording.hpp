@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/failure/mode.hpp"
 
 namespace nines::analysis {

@@ -105,8 +105,7 @@ class Writer {
   bool begin(ScoreDetail detail) {
     answer_.title = title_of(report_.provenance.scenario, subject_);
     add_left_out(detail);
-    answer_.alarms.insert(answer_.alarms.end(), report_.alarms.begin(), report_.alarms.end());
-    for (const Alarm& alarm : report_.raised) answer_.wordings.push_back(alarm.parts());
+    for (const Alarm& alarm : report_.alarms) answer_.alarms.push_back(alarm.text);
     if (report_.metrics.empty()) {
       answer_.sentences = {"There is no result yet, because no replication has finished."};
       return false;
@@ -135,7 +134,7 @@ class Writer {
     std::vector<Omission> left_out = verdict_.scope.left_out;
     const auto is_in_title = [](const Omission& one) { return one.kind == Omission::Kind::part_of_product; };
     if (detail == ScoreDetail::brief) std::erase_if(left_out, is_in_title);
-    for (const Wording& sentence : left_out_wordings(left_out)) answer_.alarms.push_back(noted(sentence, answer_.wordings));
+    for (const Wording& sentence : left_out_said(left_out)) answer_.alarms.push_back(sentence);
   }
 
   // The lines on all clusters follow the verdict, and their losses precede those of each cluster.
@@ -198,14 +197,13 @@ class Writer {
       same->second.push_back(plain(figures.cluster.name));
     }
     for (const auto& [line, names] : groups)
-      answer_.lines.push_back(worded_line(line.figure, (names.size() == clusters_.size() ? "each cluster" : listed(names)) + ": " + line.parts(), line.mark));
+      answer_.lines.push_back({line.figure, (names.size() == clusters_.size() ? "each cluster" : listed(names)) + ": " + line.words, line.mark});
   }
 
   // A report that another program has put together may lack them.
   void add_load_alarms() {
     for (const Alarm& alarm : load_alarms(report_))
-      if (std::find(report_.alarms.begin(), report_.alarms.end(), alarm.text) == report_.alarms.end())
-        answer_.alarms.push_back(noted(alarm.parts(), answer_.wordings));
+      if (std::ranges::count(report_.alarms, alarm.text, &Alarm::text) == 0) answer_.alarms.push_back(alarm.text);
   }
 
   void add_failed() {
@@ -276,8 +274,8 @@ class Writer {
 void add_clients(const Subject& subject, ShortAnswer& answer) {
   if (subject.clients == Subject::Clients::anywhere) return;
   const bool is_inside = subject.clients == Subject::Clients::inside;
-  answer.lines.push_back(worded_line("Clients", "the figures are for clients " + clients_place(subject) +
-                                                    as_hint(is_inside ? ". If yours are outside, set 'topology.clients: outside'" : "")));
+  answer.lines.push_back({"Clients", "the figures are for clients " + clients_place(subject) +
+                                         as_hint(is_inside ? ". If yours are outside, set 'topology.clients: outside'" : "")});
 }
 
 std::string too_small(double carried_per_s, double needed_per_s, double command_bytes) {

@@ -7,10 +7,9 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
-#include "analysis/report/detail/answer_table.hpp"
+#include "analysis/report/table.hpp"
 #include "analysis/report/report.hpp"
 
 namespace nines::analysis {
@@ -23,35 +22,25 @@ struct Board;
 struct AnswerLine {
   enum class Mark : std::uint8_t { none, good, bad, open };
   std::string figure;  // The label, or "✓" or "✗" for an expectation. Comparisons of older releases stored a number here.
-  std::string words;   // What follows the label.
+  Wording words;       // What follows the label.
   Mark mark = Mark::none;
   enum class Topic : std::uint8_t { other, downtime, setting, choice, other_design };  // A page or the board shows some lines in its own form.
   Topic topic = Topic::other;
-  Wording wording{};  // The parts of `words`. Read them with parts(), and change them with set_words().
 
-  Wording parts() const { return wording_of(words, wording); }
-  void set_words(Wording said) {
-    words = said.text;
-    wording = std::move(said);
-  }
+  bool is_check() const { return figure == "✓" || figure == "✗"; }
 };
-
-inline AnswerLine worded_line(std::string figure, const Wording& words, AnswerLine::Mark mark = AnswerLine::Mark::none) {
-  return {std::move(figure), words.text, mark, AnswerLine::Topic::other, words};
-}
 
 struct ShortAnswer {
   std::string title;
-  std::vector<std::string> alarms;     // What is wrong, and what a guess decides: first of all.
-  std::vector<std::string> sentences;  // The answer.
+  std::vector<Wording> alarms;     // What is wrong, and what a guess decides: first of all.
+  std::vector<Wording> sentences;  // The answer.
   std::vector<AnswerLine> lines;
   std::vector<std::string> next;  // What to type next, for what.
-  AnswerTable table{};            // Printed below the lines and the losses.
-  AnswerTable losses{};           // What each loss does to one design.
+  Table table = answer_table();   // Printed below the lines and the losses.
+  Table losses = answer_table();  // What each loss does to one design.
   enum class Spacing : std::uint8_t { all, before_tables, none };
   Spacing spacing = Spacing::all;               // With any other value, a board shows only its main steps.
   std::shared_ptr<const board::Board> board{};  // It follows the alarms. Null unless the answer is about several designs.
-  std::vector<Wording> wordings{};              // The parts of its alarms and sentences. See noted() and wording_of().
 };
 
 ShortAnswer short_answer(const Report& report);  // With all of its lines; a terminal shows fewer.
@@ -60,9 +49,6 @@ ShortAnswer short_answer(const Report& report);  // With all of its lines; a ter
 std::vector<std::string> sentences(const ShortAnswer& answer);
 
 std::string text(const ShortAnswer& answer, std::size_t columns, Color color);
-std::string markdown(const ShortAnswer& answer);  // Its title is a heading.
-// Begins with "## " and `heading`, by which programs find the answer.
-std::string markdown(const ShortAnswer& answer, const std::string& heading);
 
 // "three-zones: 3 brokers in 3 zones of us-east-1, 3 partitions, 3 replicas"
 std::string title_of(const std::string& scenario, const Subject& subject);

@@ -124,7 +124,7 @@ DesignVerdict verdict_of(const std::vector<Expectation>& requirements, const std
 }
 
 DesignVerdict verdict_of(const Report& report) {
-  DesignVerdict verdict = verdict_with_level(report.expectations, service_level_of(report), report.raised);
+  DesignVerdict verdict = verdict_with_level(report.expectations, service_level_of(report), report.alarms);
   put_scope(report.subject.scope, report.expectations, report.metrics, verdict);
   return verdict;
 }
@@ -240,11 +240,11 @@ std::string verdict_text(const DesignVerdict& verdict) {
 Wording verdict_wording(const DesignVerdict& verdict, ObstacleWords obstacles) {
   Wording words;
   const auto add = [&](const Wording& sentence) { words += (words.text.empty() || sentence.text.empty() ? "" : " ") + sentence; };
-  for (const Wording& sentence : left_out_wordings(verdict.scope.left_out)) add(sentence);
+  for (const Wording& sentence : left_out_said(verdict.scope.left_out)) add(sentence);
   if (verdict.is_met()) add(met_said(verdict));
   if (verdict.depends_on_unread()) add("It is undecided, because it depends on a setting that was not read.");
   if (verdict.is_met()) add(caveats_said(verdict.scope));
-  for (const Alarm& alarm : verdict.obstacles) add(obstacles == ObstacleWords::all ? alarm.parts() : alarm.parts().summary);
+  for (const Alarm& alarm : verdict.obstacles) add(obstacles == ObstacleWords::all ? alarm.text : Wording(alarm.text.summary));
   add(misses_said(verdict.missed, Verdict::failed));
   add(misses_said(verdict.missed, Verdict::undecided));
   return words;

@@ -60,7 +60,7 @@ void judge_whole(std::span<const Expectation> requirements, const Metrics& metri
   if (misses.empty()) return;
   const std::string finding = "Each cluster meets " + plain(strictest->text) + ", but " + misses;
   const Wording words = finding + '.' + as_hint(" To judge the whole, add " + std::string(whole_uptime) + " to 'expect:'.");
-  verdict.scope.left_out.push_back({Omission::Kind::whole, words.text, strictest->place, words});
+  verdict.scope.left_out.push_back({Omission::Kind::whole, words, strictest->place});
 }
 
 // The plausible range of the figure that has failed a line, if the limit lies inside it.
@@ -142,23 +142,17 @@ void weigh_unread(DesignVerdict& verdict) {
   if (verdict.is_met() && verdict.requirements > 0 && has_unread(verdict.scope)) verdict.kind = DesignVerdict::Kind::undecided;
 }
 
-std::vector<Wording> left_out_wordings(std::span<const Omission> left_out) {
+std::vector<Wording> left_out_said(std::span<const Omission> left_out) {
   std::vector<Wording> all;
   std::vector<std::string> unread;
   for (const Omission& one : left_out) {
     switch (one.kind) {
       case Omission::Kind::part_of_product: all.emplace_back("The verdict covers " + plain(one.words) + '.'); break;
       case Omission::Kind::unread: unread.push_back(plain(one.words)); break;
-      case Omission::Kind::whole: all.push_back(wording_of(one.words, one.wording)); break;
+      case Omission::Kind::whole: all.push_back(one.words); break;
     }
   }
   if (!unread.empty()) all.emplace_back(unread_said(std::move(unread)));
-  return all;
-}
-
-std::vector<std::string> left_out_said(std::span<const Omission> left_out) {
-  std::vector<std::string> all;
-  for (Wording& one : left_out_wordings(left_out)) all.push_back(std::move(one.text));
   return all;
 }
 

@@ -21,8 +21,7 @@ void weigh_unread(DesignVerdict& verdict);
 inline constexpr const char* unread_advice = "Make sure that the scenario reflects the setting, and list its name under 'confirmed:'.";
 
 // Sentences on what was left out. Unread settings share one, which names the first few.
-std::vector<std::string> left_out_said(std::span<const Omission> left_out);
-std::vector<Wording> left_out_wordings(std::span<const Omission> left_out);  // The same with their parts.
+std::vector<Wording> left_out_said(std::span<const Omission> left_out);
 
 // Sentences on what clients experience although the targets are met. Empty if the targets hold for them too.
 Wording caveats_said(const VerdictScope& scope);

@@ -45,7 +45,7 @@ template <class Json>
 Json json_of(const std::vector<Alarm>& alarms) {
   auto all = Json::array();
   for (const Alarm& alarm : alarms) {
-    const Wording parts = alarm.parts();
+    const Wording parts = alarm.text;
     all.push_back({{"kind", key_of(alarm.kind)}, {"cluster", alarm.cluster}, {"text", alarm.text}, {"fact", parts.fact}, {"summary", parts.summary}});
   }
   return all;

@@ -20,23 +20,18 @@ struct Place {
 
 struct Error {
   Place place;
-  std::string what;       // One sentence: what is wrong and what would be right.
+  Wording what;           // One sentence: what is wrong and what would be right.
   int system_error = 0;   // The value of errno, if a call of the system failed.
   bool is_limit = false;  // The input may be right, but the model cannot express it.
-  Wording wording{};      // The parts of `what`, if it has a hint. Read them with parts().
-
-  Wording parts() const { return wording_of(what, wording); }
 };
-
-inline Error worded_error(Place place, const Wording& what) { return {.place = std::move(place), .what = what.text, .wording = what}; }
 
 using Errors = std::vector<Error>;
 
 template <class T>
 using Result = tl::expected<T, Errors>;
 
-inline tl::unexpected<Errors> fail(Place place, std::string what) { return tl::unexpected<Errors>(Errors{Error{std::move(place), std::move(what)}}); }
-inline tl::unexpected<Errors> fail_at_limit(Place place, std::string what) {
+inline tl::unexpected<Errors> fail(Place place, Wording what) { return tl::unexpected<Errors>(Errors{Error{std::move(place), std::move(what)}}); }
+inline tl::unexpected<Errors> fail_at_limit(Place place, Wording what) {
   return tl::unexpected<Errors>(Errors{{.place = std::move(place), .what = std::move(what), .is_limit = true}});
 }
 inline tl::unexpected<Errors> fail(Errors errors) { return tl::unexpected<Errors>(std::move(errors)); }

@@ -2,9 +2,10 @@
 // fact, because its readers do not type options or keys. No code has to take a finished sentence apart.
 #pragma once
 
+#include <iosfwd>
 #include <string>
+#include <string_view>
 #include <utility>
-#include <vector>
 
 namespace nines {
 
@@ -20,6 +21,16 @@ struct Wording {
   // Plain words belong to the fact and to its summary. The conversions are implicit so that `+` accepts them.
   Wording(std::string words) : text(words), fact(words), summary(std::move(words)) {}  // NOLINT
   Wording(const char* words) : Wording(std::string(words)) {}                          // NOLINT
+  // Where a string is expected, a message is its whole text.
+  operator const std::string&() const { return text; }                            // NOLINT
+  operator std::string_view() const { return text; }                              // NOLINT
+  friend std::string_view format_as(const Wording& words) { return words.text; }  // For fmt from version 10.
+  template <class Traits>
+  friend std::basic_ostream<char, Traits>& operator<<(std::basic_ostream<char, Traits>& out, const Wording& words) {
+    return out << words.text;
+  }
+
+  bool empty() const { return text.empty(); }
 
   Wording& operator+=(const Wording& more) {
     text += more.text;
@@ -32,7 +43,8 @@ struct Wording {
     first += second;
     return first;
   }
-  bool operator==(const Wording&) const = default;
+  friend Wording operator+(Wording first, char sign) { return std::move(first) + std::string(1, sign); }
+  friend bool operator==(const Wording& one, const Wording& other) { return one.text == other.text; }
 
   // Applies a function from text to text, such as one that replaces nouns, to every part.
   template <class Change>
@@ -57,19 +69,5 @@ inline Wording as_hint(std::string words) {
   out.hint = std::move(words);
   return out;
 }
-
-// Released types keep a message as a plain string, and its parts next to it. This returns those parts. If
-// the string was set or edited without them, all of it counts as the fact, so that nothing is lost.
-inline Wording wording_of(const std::string& text, const Wording& parts) { return parts.text == text ? parts : Wording(text); }
-
-// The same for one of a list of messages, whose parts `noted` has collected.
-inline Wording wording_of(const std::string& text, const std::vector<Wording>& known) {
-  for (const Wording& parts : known)
-    if (parts.text == text) return parts;
-  return text;
-}
-
-// Adds the parts of a message to `known`, and returns its text.
-inline std::string noted(Wording message, std::vector<Wording>& known) { return known.emplace_back(std::move(message)).text; }
 
 }  // namespace nines

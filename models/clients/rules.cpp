@@ -21,13 +21,6 @@ Duration Rules::delayed(const Silence& silence) const {
   return silence.holds ? std::min(silence.length, grace(*this, Disruption::Kind::leader_frozen)) : 0ns;
 }
 
-double Rules::lost_s(const Silence& silence) const {
-  using enum Disruption::Kind;
-  Response response;
-  respond(*this, {silence.holds ? server_frozen : server_silent, silence.length}, 0ns, response);
-  return losses_in(response).failed_s;
-}
-
 double expired_share(Duration down, Duration lifetime) {
   return down >= lifetime ? 1 : seconds(down) / seconds(lifetime);
 }

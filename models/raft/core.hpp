@@ -172,7 +172,6 @@ class Core {
   bool repeats_campaigns() const;
   // Begins that next term at `now`, without the write and the messages. A real campaign must follow.
   void skip_campaign(Instant now);
-  Instant waits_since() const { return last_contact_; }
   void jump_as_outsider(Duration later, std::uint64_t polls);
   // A group that starts its life in the middle of a calm stretch.
   void begin_as_leader(Instant start, Term term);

@@ -112,12 +112,12 @@ Result<Evaluation> evaluate(const Design& design, const Options& options) {
   if (!evaluation.refusal().empty()) return fail(evaluation.refusal());
   const analysis::Report& report = evaluation.report();
   if (const auto whole = check_outcome({evaluation.stop(), evaluation.broken()}); !whole) return fail(whole.error());
-  return evaluation_of(report.metrics, report.raised, design);
+  return evaluation_of(report.metrics, report.alarms, design);
 }
 
 Result<Comparison> compare(const Design& base, const Design& head, const Options& options) {
   const auto contender = [](const Design& design) {
-    return scenarios::Contender{.source = design.parts().source, .side = {.name = design.name(), .operand = design.name(), .metrics = {}}};
+    return scenarios::Contender{.source = design.parts().source, .side = {{design.name()}, design.name()}};
   };
   std::vector<scenarios::Contender> both{contender(base), contender(head)};
   const auto contest = hold_contest(both, request_of(options));

@@ -68,7 +68,7 @@ Result<Evaluation> evaluate(const Plan& plan, const Replications& replications, 
   };
   const scenarios::Answer answer = scenarios::answer(question);
   if (const auto whole = check_outcome({answer.stop, answer.broken}); !whole) return fail(whole.error());
-  return evaluation_of(answer.report.metrics, answer.report.raised, design);
+  return evaluation_of(answer.report.metrics, answer.report.alarms, design);
 }
 
 }  // namespace nines::api

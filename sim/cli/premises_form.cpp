@@ -73,7 +73,7 @@ class PremisesWriter {
       const std::string field = serve::trip_field(from, to), &time = form_[field];
       Premises ignored;
       const Errors wrong = read_round_trips(tree::scalar(time, {}), ignored);
-      require(wrong.empty(), field, time.empty() || wrong.empty() ? expected : wrong.front().what.c_str());
+      require(wrong.empty(), field, time.empty() || wrong.empty() ? expected : wrong.front().what.text.c_str());
       times.insert(time);
       items.push_back(fmt::format("{{between: [{}, {}], rtt: {}}}", as_yaml(from), as_yaml(to), as_yaml(time)));
     }

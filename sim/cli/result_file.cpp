@@ -24,7 +24,7 @@ analysis::Alarm alarm_of_json(analysis::Alarm::Kind kind, const Json& alarm) {
   const std::string text = alarm.value("text", "");
   const Wording parts = alarm.contains("fact") ? analysis::stored_wording(text, alarm.value("fact", text), alarm.value("summary", text))
                                                : wording_of_old_alarm(kind, text);
-  return worded_alarm(kind, alarm.value("cluster", ""), parts, alarm.value("subjects", std::vector<std::string>()));
+  return analysis::Alarm{kind, alarm.value("cluster", ""), parts, alarm.value("subjects", std::vector<std::string>())};
 }
 constexpr std::size_t most_bytes = std::size_t{64} << 20;
 
@@ -40,8 +40,9 @@ ResultFile of_hdf5(const std::string& operand, analysis::RunReading run, const C
     if (auto loaded = load(again->recorded_operand, catalogs, again->settings, Wanted::scenario, again->scenario_text, again->attachments))
       out.loaded = std::move(*loaded);
   }
-  out.side = {
-      .name = run.provenance.scenario, .operand = operand, .metrics = std::move(run.metrics), .horizon_s = run.horizon_s, .seed = run.provenance.seed};
+  out.side = {{run.provenance.scenario, std::move(run.metrics)}, operand};
+  out.side.horizon_s = run.horizon_s;
+  out.side.seed = run.provenance.seed;
   out.side.alarms = std::move(run.alarms);
   out.side.knows_alarms = !run.provenance.build.empty();  // Versions that store their build also store their alarms.
   if (out.loaded) {

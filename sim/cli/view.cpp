@@ -61,7 +61,7 @@ Exit print(const analysis::Book& book, const Arguments& arguments) {
   const Exit printed = print(text(book, view_of(arguments)));
   std::vector<std::string> known;
   if (book.answer.board && !book.answer.table.rows.empty()) known.emplace_back(analysis::scorecard_section);
-  for (const analysis::Sheet& sheet : book.sheets) {
+  for (const analysis::Table& sheet : book.sheets) {
     const std::string key = sheet.key.substr(0, sheet.key.find('.'));  // "causes.orders" shows the causes for the cluster "orders".
     if (std::find(known.begin(), known.end(), key) == known.end()) known.push_back(key);
   }

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/cli/exit.hpp"
 #include "sim/cli/options/arguments.hpp"
 

@@ -56,7 +56,7 @@ void raise_disagreements(analysis::Report& report) {
   const Wording words = "The simulation and the analytical method disagree on " + about + '.' +
                         as_detail(" The simulated figures are shown" + as_hint(". Do not rely on --method exact here") + ".");
   report.warnings.push_back(words.text);
-  raise_alarm(worded_alarm(Alarm::Kind::methods_disagree, flagged->cluster, words), report);
+  raise_alarm(analysis::Alarm{Alarm::Kind::methods_disagree, flagged->cluster, words}, report);
 }
 
 void raise_unrest(const Scenario& scenario, const world::Options& world, analysis::Report& report) {

@@ -370,7 +370,7 @@ std::size_t Structure::bytes() const {
 
 std::string unsolved_capability(const world::Options& world) {
   const auto repairs = analysis::repairs_are_solved(world.services.modes, world::site_of(world));
-  return repairs ? std::string("too many partitions at once") : repairs.error().front().what;
+  return repairs ? std::string("too many partitions at once") : repairs.error().front().what.text;
 }
 
 std::string assumed_of(const world::Options& world) {

@@ -50,7 +50,7 @@ void report_disagreement(const analysis::Metric& simulated, const analysis::Metr
                         as_detail(" The simulated figure is shown.");
   report.warnings.push_back(words.text);
   const std::string prefix = metric_prefix(simulated);
-  raise_alarm(worded_alarm(analysis::Alarm::Kind::methods_disagree, prefix.substr(0, prefix.size() - 1), words), report);
+  raise_alarm(analysis::Alarm{analysis::Alarm::Kind::methods_disagree, prefix.substr(0, prefix.size() - 1), words}, report);
 }
 
 // The part of a solved share of time that a simulation of this length can lack by chance: up to ten outages of each cause.

@@ -38,7 +38,7 @@ Paper completed_paper(Paper paper, const Decision& decision, const std::vector<N
 analysis::ShortAnswer answer_of_sides(const std::vector<Side>& sides) {
   if (sides.size() > 1) return comparison(sides).answer;
   analysis::ShortAnswer answer;
-  for (const analysis::Alarm& alarm : sides.front().alarms) answer.alarms.push_back(noted(alarm.parts(), answer.wordings));
+  for (const analysis::Alarm& alarm : sides.front().alarms) answer.alarms.push_back(alarm.text);
   return answer;
 }
 
@@ -54,7 +54,9 @@ Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candida
     const Evaluation evaluation = Evaluator().evaluate(source, maker.request);
     const analysis::Report& report = evaluation.report();
     if (!evaluation.broken().empty()) return fail(Place{}, bug_report_said(evaluation.broken().front().what));
-    sides.push_back({.name = name, .operand = name, .metrics = report.metrics, .scenario = &source.scenario(), .alarms = report.raised, .source = &source});
+    Side& side = sides.emplace_back(Side{{name, report.metrics, report.alarms}, name});
+    side.scenario = &source.scenario();
+    side.source = &source;
     subjects.push_back(report.subject);
   }
   maker.on_step("Writing the decision paper");
@@ -72,8 +74,8 @@ Result<CandidatesPaper> candidates_paper(const std::vector<NamedDesign>& candida
   analysis::ShortAnswer answer;
   answer.title = designs.paper->headline;
   answer.board = decision.board;
-  answer.sentences = designs.paper->sentences;
-  answer.alarms = designs.paper->alarms;
+  answer.sentences.assign(designs.paper->sentences.begin(), designs.paper->sentences.end());
+  answer.alarms.assign(designs.paper->alarms.begin(), designs.paper->alarms.end());
   answer.table = analysis::side_by_side(cards);
   if (!decision.exchange.empty()) answer.table.notes.push_back(decision.exchange);
   return CandidatesPaper{std::move(answer), analysis::page("report", page_data({}, &designs)), decision.has_one_load && decision.has_same_requirements};

@@ -66,7 +66,7 @@ Result<OpenDesign> design_with_basis(const SourceFile& file, const Node& from, c
   const auto whole = rewritten(file.text, file.name, {}, "", first.basis.get(), &start.catalogs());
   auto design = whole ? open_design(*whole, start) : fail(whole.error());
   if (!design) return design;
-  for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.parts().fact);
+  for (const Error& warning : first.basis->warnings) design->notes.push_back(warning.what.fact);
   if (const std::string assumed = assumptions_said(start).fact; !assumed.empty()) design->notes.push_back("Some inputs are " + assumed + '.');
   const auto deployment = read_with_data(first.basis->files, {}, start.catalogs());
   design->own_files =
@@ -83,7 +83,7 @@ Result<OpenDesign> imported_design(const std::vector<SourceFile>& files, const S
   if (!imported) return fail(imported.error());
   auto design = open_design(imported->text, start);
   if (!design) return design;
-  for (const Error& warning : deployment->warnings) design->notes.push_back(warning.parts().fact);
+  for (const Error& warning : deployment->warnings) design->notes.push_back(warning.what.fact);
   design->notes.emplace_back("The comments in the scenario's text say which values were imported and which are assumed.");
   design->assumed = assumed_values_of(*deployment);
   design->own_files = review::json_of(review::own_files_of(files, *deployment, design->source));

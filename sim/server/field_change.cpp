@@ -265,7 +265,7 @@ Result<OpenDesign> with_change(const OpenDesign& design, const std::string& fiel
     return fail(Place{}, "this field needs a scenario with one cluster");
   apply_changes(root, parsed_settings(settings, context), &source.catalogs(), context);
   if (context.error_count() > 0) return fail(context.finish());
-  for (const Error& warning : context.warnings) notes.push_back(warning.parts().fact);
+  for (const Error& warning : context.warnings) notes.push_back(warning.what.fact);
   if (field == "regions" || field == "backups" || field == "recovery" || field == "product") remove_leftovers(root);
   const auto text = rewritten(text_of(root), design_file, {}, "");
   auto changed = text ? open_design(*text, start) : fail(text.error());

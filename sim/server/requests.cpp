@@ -188,8 +188,8 @@ class Exchange {
         notes.push_back("Only the " + value.name + " that hold a replica count. For more of them, add replicas or partitions.");
     const bool are_about_change = has_changes() && (!notes.empty() || is_last_change_questioned());
     for (const Error& warning : scenario.warnings)  // An unknown distance between own sites is among the assumptions.
-      if (!has_own_sites(scenario) || std::ranges::count(scenario.topology.unmeasured_trips, warning.what) == 0)
-        notes.push_back(warning.parts().fact);
+      if (!has_own_sites(scenario) || std::ranges::count(scenario.topology.unmeasured_trips, warning.what.text) == 0)
+        notes.push_back(warning.what.fact);
     // The terminal's last line takes room from the others. With it, the page has the same lines.
     analysis::ShortAnswer brief =
         analysis::brief_answer(report, {std::string("To see the causes, run: nines explain ") + design_file, "Add --full to see all figures."});
@@ -198,7 +198,7 @@ class Exchange {
     if (verdict.kind == analysis::DesignVerdict::Kind::missed && verdict.missed.size() == 1)
       std::erase(brief.alarms, analysis::miss_said(verdict.missed.front()));
     const ShownVerdict shown = shown_verdict(report, brief);
-    for (std::string& alarm : brief.alarms) alarm = wording_of(alarm, brief.wordings).fact;
+    for (Wording& alarm : brief.alarms) alarm = Wording(alarm.fact);
     const analysis::Scorecard card = analysis::scorecard_of({&report.metrics, verdict, &report.subject});
     const bool is_imported = !base->own_files.empty() || asked_.value("is_imported", false);
     const auto findings = review::findings_in(source, evaluation, is_imported ? review::Origin::imported : review::Origin::designed);

@@ -17,8 +17,8 @@ ShownVerdict shown_verdict(const analysis::Report& report, const analysis::Short
   for (const std::string& sentence : left_out_said(verdict.scope.left_out)) in_verdict.insert(reworded(sentence, places));
 
   ShownVerdict shown{verdict_wording(verdict, analysis::ObstacleWords::all).fact, {}};
-  for (const std::string& alarm : brief.alarms)
-    if (!in_verdict.contains(alarm)) shown.other_alarms.push_back(wording_of(alarm, brief.wordings).fact);
+  for (const Wording& alarm : brief.alarms)
+    if (!in_verdict.contains(alarm.text)) shown.other_alarms.push_back(alarm.fact);
   return shown;
 }
 

@@ -195,7 +195,7 @@ std::string tried_point(const Scenario& scenario, const analysis::Report& report
   point.row.limits = limits_of(scenario);
   // The chart shows two alarms, and marks a design that one of them rules out.
   const std::vector<analysis::Alarm> obstacles = analysis::verdict_of(report).obstacles;
-  point.row.alarms = obstacles.empty() ? report.raised : obstacles;
+  point.row.alarms = obstacles.empty() ? report.alarms : obstacles;
   point.row.alarms.resize(std::min<std::size_t>(point.row.alarms.size(), 2));
   return tried_text(point);
 }

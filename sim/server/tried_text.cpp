@@ -31,7 +31,7 @@ Enum enum_at(const Json& list, std::size_t i, Enum last) {
 analysis::Alarm tried_alarm(const Json& list) {
   const analysis::Alarm::Kind kind = analysis::alarm_kind_of(text_at(list, 0)).value_or(analysis::Alarm::Kind::warning);
   const std::string fact = text_at(list, 1);
-  return worded_alarm(kind, {}, list.size() > 2 ? analysis::stored_wording(fact, fact, text_at(list, 2)) : wording_of_old_alarm(kind, fact));
+  return analysis::Alarm{kind, {}, list.size() > 2 ? analysis::stored_wording(fact, fact, text_at(list, 2)) : wording_of_old_alarm(kind, fact)};
 }
 
 // `losses` has an element for each loss of the scorecard.
@@ -119,8 +119,7 @@ std::string tried_text(const TriedDesign& point) {
   for (const analysis::Metric& one : point.row.metrics)
     metrics.push_back({one.name, one.unit, optional_json(one.value), optional_json(one.low), optional_json(one.high), optional_json(one.band_low),
                        optional_json(one.band_high), one.exact, std::string(key_of(one.origin))});
-  for (const analysis::Alarm& alarm : point.row.alarms)
-    alarms.push_back({std::string(key_of(alarm.kind)), alarm.parts().fact, alarm.parts().summary});
+  for (const analysis::Alarm& alarm : point.row.alarms) alarms.push_back({std::string(key_of(alarm.kind)), alarm.text.fact, alarm.text.summary});
   for (const DesignLimit& one : point.row.limits) limits.push_back({static_cast<int>(one.kind), one.metric, one.is_minimum, one.value, one.currency});
   Json losses = Json::array();
   for (const std::optional<analysis::LossOutcome>& one : point.losses)  // JSON has null for an infinite number.

@@ -73,7 +73,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     check_reasons(deployment.error());
     return 0;
   }
-  const auto text = scenario_text(*deployment);
+  const auto text = imported_scenario(*deployment).map([](const ImportedScenario& imported) { return imported.text; });
   if (!text) {
     check_reasons(text.error());
     return 0;

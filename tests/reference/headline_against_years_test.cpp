@@ -84,9 +84,9 @@ TEST_P(HeadlineAgainstYears, AgreesOrHasAnAlarm) {
     ASSERT_NE(printed, nullptr);
     const double low = printed->low.value_or(0), high = printed->high.value_or(HUGE_VAL);
     const std::string line = fmt::format("{}: {:.4g} ({:.4g} to {:.4g}), {} alarms; raw years {:.4g} +- {:.2g}", word(method),
-                                         printed->value.value_or(NAN), low, high, report.raised.size(), raw.mean, raw.margin);
+                                         printed->value.value_or(NAN), low, high, report.alarms.size(), raw.mean, raw.margin);
     std::cout << "  " << line << '\n';
-    if (!report.raised.empty()) continue;
+    if (!report.alarms.empty()) continue;
     EXPECT_GE(high, raw.mean - raw.margin) << line;
     // A bound has no value. A simulated value has noise of its own, which its interval states.
     if (printed->value) {

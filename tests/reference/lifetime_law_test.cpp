@@ -84,8 +84,9 @@ bool incident_says_lost(const Scenario& scenario, const std::string& name) {
   Incident incident = incident_of({.mode = name, .on = {}, .lasts = 20s}, 3min, scenario, embedded_catalogs(), warnings).value();
   incident.length = 3min;
   const analysis::ShortAnswer answer = answer_of(play(scenario, incident, 1).value(), scenario);
-  return std::ranges::any_of(
-      answer.lines, [](const analysis::AnswerLine& line) { return line.figure == "Data loss" && line.words.find("all data") != std::string::npos; });
+  return std::ranges::any_of(answer.lines, [](const analysis::AnswerLine& line) {
+    return line.figure == "Data loss" && line.words.text.find("all data") != std::string::npos;
+  });
 }
 
 void expect_agreement(const Scenario& scenario, const std::string& fault, bool is_lost) {

@@ -56,7 +56,7 @@ double lost_share(const Nodes& nodes, std::uint64_t seed, std::uint64_t replicat
   while (now < Instant{horizon}) {
     const failure::Change change = timeline.next(now);
     const Instant at = std::min(change.at, Instant{horizon});
-    if (watch.any_lost()) lost += at - now;
+    if (watch.lost_of(0) > 0) lost += at - now;
     now = at;
     watch.set(change.element.a, change.stage == failure::Stage::begin);
   }

@@ -74,12 +74,12 @@ TEST(SelfCheckOfLengths, ASolverThatOmitsRestoresRaisesTheAlarm) {
   scenarios::Tally tally(scenario, world, {});
   const auto plan = std::make_shared<const world::Plan>(world);
   for (std::uint64_t number = 0; number < 30; ++number) tally.add(world::simulate(plan, 1, number));
-  EXPECT_TRUE(tally.report(scenarios::Known(scenario, world), {}).raised.empty());
+  EXPECT_TRUE(tally.report(scenarios::Known(scenario, world), {}).alarms.empty());
 
   const Report report = tally.report(scenarios::Known(scenario, without_restores), {});
-  ASSERT_FALSE(report.raised.empty());
-  EXPECT_EQ(report.raised.front().kind, Alarm::Kind::methods_disagree);
-  EXPECT_NE(report.raised.front().text.find("bug"), std::string::npos);
+  ASSERT_FALSE(report.alarms.empty());
+  EXPECT_EQ(report.alarms.front().kind, Alarm::Kind::methods_disagree);
+  EXPECT_NE(report.alarms.front().text.text.find("bug"), std::string::npos);
   EXPECT_EQ(find(report.metrics, named::downtime)->value, find(report.metrics, named::downtime_simulated)->value);
 }
 

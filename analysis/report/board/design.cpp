@@ -79,7 +79,7 @@ bool survives_zone(const Metrics& metrics) {
 
 Design design_of(const std::string& name, const ScoredDesign& scored, const Terms& terms,
                  std::span<const std::string> varied) {
-  Design design{terms};
+  Design design{{}, terms};
   design.name = design.label = name;
   design.verdict = scored.verdict;
   design.standing.emplace(*scored.metrics, scored.verdict.kind, scored.cluster);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "analysis/report/board/board.hpp"
+#include "analysis/report/design_figures.hpp"
 #include "analysis/report/scorecard/standing.hpp"
 
 namespace nines::analysis::board {
@@ -39,19 +40,18 @@ struct Terms {
 };
 
 // What it needs of the scorecard too. It is small, so a batch can keep one for each scenario.
-struct Design : Terms {
-  std::string name{}, label{};  // As in Row.
+// Its metrics lack the name of a cluster, and each is that of the worst cluster.
+struct Design : DesignFigures, Terms {
+  std::string label{};  // As in Row.
   std::vector<Key> keys{};
   std::optional<std::uint64_t> point{};
   std::uint64_t conditions = 0;  // Designs are compared only if they have the same number here.
 
-  Metrics metrics{};  // Without the name of a cluster. Each is that of the worst cluster.
   std::array<std::optional<LossOutcome>, loss_keys.size()> losses{};
   std::optional<DesignStanding> standing{};
   std::optional<bool> is_on_shortlist{};  // If it is absent, the designs of the board decide it.
   bool has_clusters = false;
 
-  DesignVerdict verdict{};
   std::string objection{};  // A few words that rule it out although its verdict does not.
   bool has_error = false;   // It could not be evaluated.
 

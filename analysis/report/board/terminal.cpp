@@ -116,9 +116,10 @@ Labels keyed_labels(const Board& board, Titles titles) {
   return labels;
 }
 
-class Table {
+class TerminalBoard {
  public:
-  Table(const Board& board, std::size_t columns, Color color) : board_(board), room_(columns), color_(color) {
+  TerminalBoard(const Board& board, std::size_t columns, Color color)
+      : board_(board), room_(columns), color_(color) {
     for (const Row& row : board.rows)
       if (!row.remark.empty() && std::ranges::count(remarks_, row.remark) == 0)
         remarks_.push_back(row.remark);
@@ -287,7 +288,7 @@ std::string text(const Board& board, std::size_t columns, Color color, Steps ste
   const Board rest{.sentences = board.sentences};
   std::string out = !board.headline.empty() ? paragraph({board.headline + '.', lead_of(rest)})
                                             : paragraph({lead_of(board)});
-  out += '\n' + Table(board, columns, color).text() + wrapped(marks_explained, "  ", columns);
+  out += '\n' + TerminalBoard(board, columns, color).text() + wrapped(marks_explained, "  ", columns);
   const bool has_few_rows = board.rows.size() <= most_rows_with_steps;
   Lines explained;
   if (steps == Steps::all || board.effects.empty() || (has_few_rows && board.axes.size() == 1))

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "analysis/report/detail/answer_table.hpp"
+#include "analysis/report/document.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
 
@@ -30,41 +30,49 @@ std::vector<std::string> closing_notes(const Board& board) {
   return all;
 }
 
-std::string markdown(const Board& board) {
-  AnswerTable table{.headings = {{"Design"}}};
-  std::vector<std::string> required{"required"};
+namespace {
+
+analysis::Table table_of(const Board& board) {
+  analysis::Table table = answer_table({"Design"});
+  TableRow required{"required"};
   for (const Column& column : board.columns) {
-    table.headings.push_back({column.title, column.unit, AnswerTable::Align::right});
-    required.push_back(column.required);
+    table.columns.push_back(figure_column(column.title, column.unit));
+    required.emplace_back(column.required);
   }
   for (const std::string& failure : board.failures)
-    table.headings.push_back({capitalized(failure) + " fails"});
+    table.columns.push_back(word_column(capitalized(failure) + " fails"));
   const auto remark_of = [](const Row& row) {
     return row.standing + (row.standing.empty() || row.remark.empty() ? "" : ". ") + row.remark;
   };
   const bool has_remarks =
       std::ranges::any_of(board.rows, [&](const Row& row) { return !remark_of(row).empty(); });
-  if (has_remarks) table.headings.push_back({"Verdict"});
+  if (has_remarks) table.columns.push_back(word_column("Verdict"));
   for (const Row& row : board.rows) {
-    std::vector<std::string>& cells = table.rows.emplace_back(1, row.label);
-    for (const Cell& cell : row.cells) cells.push_back(cell.text);
-    for (const Outcome& outcome : row.marks) cells.push_back(outcome.text);
-    if (has_remarks) cells.push_back(remark_of(row));
+    TableRow& cells = table.rows.emplace_back(1, row.label);
+    for (const Cell& cell : row.cells) cells.emplace_back(cell.text);
+    for (const Outcome& outcome : row.marks) cells.emplace_back(outcome.text);
+    if (has_remarks) cells.emplace_back(remark_of(row));
   }
   if (board.is_judged &&
       std::ranges::any_of(board.columns, [](const Column& column) { return column.target.has_value(); }))
-    table.rows.emplace_back(std::move(required)).resize(table.headings.size());
+    table.rows.emplace_back(std::move(required)).resize(table.columns.size());
   table.notes = {marks_explained};
+  return table;
+}
 
-  std::string out = board.headline.empty() ? "" : "**" + escaped(lead_of(board)) + "**\n\n";
-  out += analysis::markdown(table);
-  std::string items;
-  for (const std::string& effect : board.effects) items += "* " + escaped(effect) + '\n';
+}  // namespace
+
+Document document_of(const Board& board) {
+  Document document;
+  if (!board.headline.empty()) document.add_paragraph(lead_of(board), Document::Span::Style::strong);
+  document.add(table_of(board));
+  Document::List effects;
+  for (const std::string& effect : board.effects) effects.items.push_back({Document::Span{effect}});
   for (const Row& row : board.rows)
-    if (row.step) items += "* " + escaped(step_said(row)) + '\n';
-  if (!items.empty()) out += items + '\n';
-  for (const std::string& note : closing_notes(board)) out += escaped(note) + "\n\n";
-  return out;
+    if (row.step) effects.items.push_back({Document::Span{step_said(row)}});
+  document.add(std::move(effects));
+  for (const std::string& note : closing_notes(board)) document.add_paragraph(note);
+  return document;
 }
 
 }  // namespace nines::analysis::board

@@ -1,4 +1,4 @@
-// A board as text for a terminal, as Markdown and as JSON. The pages draw it from the JSON.
+// A board as text for a terminal, as a document and as JSON. The pages draw it from the JSON.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "analysis/report/board/board.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::analysis::board {
 
@@ -13,7 +14,7 @@ namespace nines::analysis::board {
 enum class Steps : std::uint8_t { few, all };
 
 std::string text(const Board& board, std::size_t columns, Color color, Steps steps = Steps::few);
-std::string markdown(const Board& board);
+Document document_of(const Board& board);
 
 std::string json(const Board& board);
 Board board_from(const std::string& json);  // Throws nlohmann::json::exception if it has another shape.

@@ -41,9 +41,8 @@ struct ProductEvidence {
 struct UnsyncedWrites {
   double seconds = 0;   // The most that a power failure of a majority loses.
   double per_year = 0;  // How often a single fault stops the machines of a majority; 0: none does.
-  std::string remedy;   // "set 'raft.flushDelay: 0'"
+  Wording remedy;       // "set 'raft.flushDelay: 0'". Its fact is the product's own setting, if there is one.
   bool needs_all{};     // Nothing is lost while one replica keeps its power.
-  Wording wording{};    // The parts of `remedy`. Its fact is the product's own setting, if there is one.
 };
 
 // What an answer says about one topic, next to its metrics.

@@ -14,33 +14,33 @@ namespace {
 
 constexpr double a_minute_a_year = 1 / 525'960.0;
 
-std::string cost_words(const ClusterFigures& figures, const Subject& subject) {
+Wording cost_words(const ClusterFigures& figures, const Subject& subject) {
   const Metric* cost = find(*figures.metrics, named::cost_month);
   return cost == nullptr || !has_figure(*cost) ? "" : plain(figure_text(*cost) + " a month" + subject.price_lacks);
 }
 
-std::string availability_words(const ClusterFigures& figures, const Subject& subject) {
+Wording availability_words(const ClusterFigures& figures, const Subject& subject) {
   const bool has_uptime = figures.find(named::uptime_all) != nullptr;
-  return has_uptime && subject.nothing_fails ? availability_said(Metric{}) : availability_line(figures).words;
+  return has_uptime && subject.nothing_fails ? Wording(availability_said(Metric{})) : availability_line(figures).words;
 }
 
-std::string requests_words(const ClusterFigures& figures, const Subject& subject) {
-  return subject.nothing_fails && !figures.value(named::requests_succeeded) ? availability_said(Metric{}) : requests_line(figures).words;
+Wording requests_words(const ClusterFigures& figures, const Subject& subject) {
+  return subject.nothing_fails && !figures.value(named::requests_succeeded) ? Wording(availability_said(Metric{})) : requests_line(figures).words;
 }
 
-std::string quorum_words(const ClusterFigures& figures, const Subject& subject) {
+Wording quorum_words(const ClusterFigures& figures, const Subject& subject) {
   return subject.nothing_fails ? "never: nothing fails in this model" : quorum_loss_line(figures).words;
 }
 
-std::string tolerated_words(const ClusterFigures& figures, const Subject& /*subject*/) {
+Wording tolerated_words(const ClusterFigures& figures, const Subject& /*subject*/) {
   const Metric* metric = figures.find(named::tolerated);
   if (metric == nullptr || !metric->value) return {};
   return tolerated_said(*metric->value, figures.cluster) + (metric->detail.empty() ? "" : "; " + metric->detail);
 }
 
-std::string throughput_words(const ClusterFigures& figures, const Subject& /*subject*/) { return throughput_line(figures, Limits::unsaid).words; }
+Wording throughput_words(const ClusterFigures& figures, const Subject& /*subject*/) { return throughput_line(figures, Limits::unsaid).words; }
 
-std::string data_loss_words(const ClusterFigures& figures, const Subject& /*subject*/) { return data_loss_line(figures).words; }
+Wording data_loss_words(const ClusterFigures& figures, const Subject& /*subject*/) { return data_loss_line(figures).words; }
 
 ScoreRow loss_row(LossKind kind, std::string_view noun, std::string_view verb) {
   constexpr Margin twice_as_many{0.5, 15};

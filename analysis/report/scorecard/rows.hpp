@@ -33,7 +33,7 @@ struct ScoreRow {
   std::string metric{};    // Its row in known_metrics() has the unit, the direction and the format. Empty for the verdict.
   Margin matters{};
   // The whole line, which usually begins with the figure. If it is null or returns nothing, the line has only the figure.
-  std::string (*words)(const ClusterFigures&, const Subject&) = nullptr;
+  Wording (*words)(const ClusterFigures&, const Subject&) = nullptr;
   std::string_view absent = "not known";  // If a design of this version has no such figure.
   Place place = Place::own_line;
   bool is_protection = false;  // It says what is survived or lost. No choice may give it up without saying so.

@@ -160,7 +160,6 @@ class Scorer {
     if (row.words != nullptr) score.words = row.words(figures, subject_);
     if (metric == nullptr) return;
     if (is_withheld(*metric)) return put_withheld(*metric, score);
-    if (row.metric == named::uptime_all) score.wording = availability_line(figures).parts();
     score.text = figure_text(*metric, figures.cluster);
     if (row.metric == named::data_loss && metric->value && metric->high && !metric->detail.empty())
       score.text += ", or at worst " + frequency_said(*metric->high);
@@ -248,8 +247,8 @@ std::string lost_said(const LossOutcome& loss) {
 std::string data_lost_in(const LossOutcome& loss) { return loss.reason == "possibly" ? "all data can be lost" : lost_work_said(loss.lost_s); }
 
 std::string Score::note() const {
-  if (!words.starts_with(text)) return words;
-  return words.substr(std::min(words.size(), words.find_first_not_of(":;,. ", text.size())));
+  if (!words.text.starts_with(text)) return words;
+  return words.text.substr(std::min(words.text.size(), words.text.find_first_not_of(":;,. ", text.size())));
 }
 
 Scorecard scorecard_of(ScoredDesign design) {

@@ -42,7 +42,7 @@ struct Score {
   const ScoreRow* row = nullptr;
   std::string title{};            // With the words of the product and its places.
   std::string text{};             // For a cell: "99.988 %".
-  std::string words{};            // For a line: "99.988 %: 63 min of downtime a year".
+  Wording words{};                // For a line: "99.988 %: 63 min of downtime a year".
   std::optional<double> value{};  // Of the row's metric.
   std::string unit{};
   std::string cluster{};  // The worst of several.
@@ -50,7 +50,6 @@ struct Score {
   AnswerLine::Mark mark = AnswerLine::Mark::none;
   std::optional<LossOutcome> loss{};
   bool loses_too_much = false;  // Its lost data miss a requirement. `mark` is about its time.
-  Wording wording{};            // The parts of `words`, if they have a hint. See wording_of().
 
   std::string note() const;  // What `words` says in addition to `text`.
 };

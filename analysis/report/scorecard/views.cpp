@@ -21,7 +21,7 @@ std::string appended_sentence(const Score& score) {
   const std::string& metric = score.row->metric;
   if (score.text.empty()) return {};
   const std::string unknown = score.text == "not known" ? score.text : "not known (" + score.text + ')';
-  if (metric == named::latency_p99) return "The p99 latency is " + (score.is_known ? score.words : unknown);
+  if (metric == named::latency_p99) return "The p99 latency is " + (score.is_known ? score.words.text : unknown);
   if (metric == named::tolerated) return score.is_known ? "The cluster tolerates " + score.text : "The fault tolerance is " + unknown;
   const std::string place = score.title.substr(score.title.rfind(' ') + 1);
   if (score.value == 0.0) return "The failure of one " + place + " can stop the cluster";
@@ -177,20 +177,21 @@ std::vector<AnswerLine> score_lines(std::span<const NamedScorecard> clusters, Sc
   return lines;
 }
 
-AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail detail) {
+Table loss_table(std::span<const NamedScorecard> clusters, ScoreDetail detail) {
   using Rows = std::vector<std::vector<std::string>>;
-  AnswerTable table{.headings = {{"Failure"}, {"Once in"}, {"Requests that fail"}, {"Data lost"}}, .is_tight = true};
+  Table table = answer_table({"Failure", "Once in", "Requests that fail", "Data lost"}, Table::Fit::tight);
   const auto groups = by_value<Rows>(clusters, [&](const Scorecard& card) { return loss_cells(card, detail); });
   for (const auto& [rows, names] : groups) {
     if (groups.size() > 1) table.rows.push_back({"For " + names + ':', "", "", ""});
-    table.rows.insert(table.rows.end(), rows.begin(), rows.end());
+    for (const std::vector<std::string>& row : rows) table.rows.emplace_back(row.begin(), row.end());
   }
   for (const auto note_on : {note_on_workers, note_on_database}) {
     const auto waits = by_value<std::vector<std::string>>(clusters, [&](const Scorecard& card) { return notes_of(card, detail, note_on); });
     for (const auto& [notes, names] : waits)
       for (const std::string& note : notes) table.notes.push_back(waits.size() > 1 ? "For " + names + ", " + uncapitalized(note) : note);
   }
-  if (detail == ScoreDetail::whole && !table.rows.empty() && table.rows.front().back() != not_recorded) table.notes.push_back(causes_note(clusters));
+  if (detail == ScoreDetail::whole && !table.rows.empty() && table.rows.front().back().text != not_recorded)
+    table.notes.push_back(causes_note(clusters));
   return table;
 }
 
@@ -209,18 +210,18 @@ std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs) {
   return all;
 }
 
-AnswerTable side_by_side(std::span<const NamedScorecard> designs) {
-  AnswerTable table{.headings = {{""}}};
-  for (const NamedScorecard& design : designs) table.headings.push_back({design.name});
+Table side_by_side(std::span<const NamedScorecard> designs) {
+  Table table = answer_table({""});
+  for (const NamedScorecard& design : designs) table.columns.push_back(word_column(design.name));
   for (const auto& [title, r] : joined_rows(designs)) {
-    std::vector<std::string>& cells = table.rows.emplace_back(std::vector{title});
-    for (const NamedScorecard& design : designs) cells.push_back(design.card[r].words);
+    TableRow& cells = table.rows.emplace_back(1, title);
+    for (const NamedScorecard& design : designs) cells.emplace_back(design.card[r].words);
   }
   return table;
 }
 
-Sheet scorecard_sheet(const Scorecard& card) {
-  Sheet sheet{
+Table scorecard_sheet(const Scorecard& card) {
+  Table sheet{
       .key = "scorecard",
       .title = {},
       .method =

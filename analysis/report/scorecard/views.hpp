@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "analysis/report/scorecard/scorecard.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 
 namespace nines::analysis {
 
@@ -23,7 +23,7 @@ enum class ScoreDetail : std::uint8_t { brief, whole };
 // The first half, for the clusters of one design. Clusters with the same words share a line.
 std::vector<AnswerLine> score_lines(std::span<const NamedScorecard> clusters, ScoreDetail detail);
 // The second half.
-AnswerTable loss_table(std::span<const NamedScorecard> clusters, ScoreDetail detail);
+Table loss_table(std::span<const NamedScorecard> clusters, ScoreDetail detail);
 
 // Rows that a table of designs shows as one.
 struct JoinedRows {
@@ -33,9 +33,9 @@ struct JoinedRows {
 // All rows, with those losses joined that have the same outcome in each design. A loss that no design has in its model is left out.
 std::vector<JoinedRows> joined_rows(std::span<const NamedScorecard> designs);
 // One column for each design.
-AnswerTable side_by_side(std::span<const NamedScorecard> designs);
+Table side_by_side(std::span<const NamedScorecard> designs);
 
 // For programs. Its key is "scorecard".
-Sheet scorecard_sheet(const Scorecard& card);
+Table scorecard_sheet(const Scorecard& card);
 
 }  // namespace nines::analysis

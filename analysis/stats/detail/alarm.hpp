@@ -6,7 +6,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "models/base/wording.hpp"
@@ -31,25 +30,15 @@ struct Alarm {
   };
   Kind kind = Kind::too_small;
   std::string cluster;  // Empty if the alarm concerns the whole scenario.
-  std::string text;     // A sentence. It names the cluster if there are several.
+  Wording text;         // A sentence. It names the cluster if there are several.
   // Keys that tell alarms of one kind apart, such as "disk" and "memory". Kind, cluster and subjects identify an alarm whatever numbers its sentence
   // has. Empty if the kind says it all, in sweeps, and in results of earlier versions.
   std::vector<std::string> subjects{};
   // For `conditional`: the largest values that work, by the name of the input. Results do not store them.
   std::map<std::string, double> limits{};
-  Wording wording{};  // The parts of `text`. Read them with parts(), and change them with set_words().
 
-  Wording parts() const { return wording_of(text, wording); }
-  void set_words(Wording words) {
-    text = words.text;
-    wording = std::move(words);
-  }
   bool operator==(const Alarm& other) const { return kind == other.kind && cluster == other.cluster && text == other.text; }
 };
-
-inline Alarm worded_alarm(Alarm::Kind kind, std::string cluster, const Wording& words, std::vector<std::string> subjects = {}) {
-  return {kind, std::move(cluster), words.text, std::move(subjects), {}, words};
-}
 
 // The name in JSON and result files: "too_small".
 std::string_view key_of(Alarm::Kind kind);

@@ -96,8 +96,6 @@ struct Rules {
 
   // For how long before the end of a silence commands are only delayed, if their client stays to the end.
   Duration delayed(const Silence& silence) const;
-  // How many seconds of its commands a client of that server loses, on average.
-  double lost_s(const Silence& silence) const;
   // The share of the commands that fail while this share of the partitions has no leader.
   double failing(double partitions, bool is_all) const { return is_all ? 1 : (1 - free_share) * partitions; }
   bool operator==(const Rules&) const = default;

@@ -175,6 +175,5 @@ struct ImportedScenario {
 // Writes the scenario, with the source of each value in a comment. Adds warnings about the placement: zones and regions whose loss stops partitions,
 // and brokers that share a node. Fails if a scenario cannot express the deployment.
 Result<ImportedScenario> imported_scenario(Deployment& deployment);
-Result<std::string> scenario_text(Deployment& deployment);  // Only the text.
 
 }  // namespace nines::scenarios

@@ -367,8 +367,4 @@ Result<ImportedScenario> imported_scenario(Deployment& deployment) {
   return ImportedScenario{page.text(), page.sources(), page.comments()};
 }
 
-Result<std::string> scenario_text(Deployment& deployment) {
-  return imported_scenario(deployment).map([](ImportedScenario scenario) { return std::move(scenario.text); });
-}
-
 }  // namespace nines::scenarios

@@ -37,10 +37,10 @@ Result<void> place_on_own_machines(const ImportInputs& inputs, Deployment& deplo
   if (Errors errors = place_on_assumed_nodes(rules, settings, inputs.catalogs, deployment); !errors.empty()) return fail(std::move(errors));
   if (settings.nodes != inputs.settings.nodes) deployment.pools.front().nodes_how = assumed("one for each broker (--nodes)");
   if (brokers > 1 && deployment.named_zones.value.empty())
-    deployment.warnings.push_back(worded_error(deployment.brokers.place,
-                                               "the files do not say where the brokers run, so the scenario assumes that they are spread over "
-                                               "machines and zones" +
-                                                   as_hint(" (--zones, --nodes, --region, --machine)")));
+    deployment.warnings.push_back({deployment.brokers.place,
+                                   "the files do not say where the brokers run, so the scenario assumes that they are spread over "
+                                   "machines and zones" +
+                                       as_hint(" (--zones, --nodes, --region, --machine)")});
   return {};
 }
 

@@ -203,7 +203,7 @@ Result<Scenario> read_root(const Node& root, const std::string& file, const Basi
   std::erase_if(scenario->warnings, [&](const Error& warning) { return line_without_place(*basis, warning.place) != nullptr; });
   scenario->warnings.insert(scenario->warnings.begin(), basis->warnings.begin(), basis->warnings.end());
   if (const Wording assumed = assumptions_said(root, *basis); !assumed.text.empty())
-    scenario->warnings.insert(scenario->warnings.begin(), worded_error(Place{file, 0, 0}, "some inputs are " + assumed));
+    scenario->warnings.insert(scenario->warnings.begin(), Error{Place{file, 0, 0}, "some inputs are " + assumed});
   return scenario;
 }
 

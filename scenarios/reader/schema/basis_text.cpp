@@ -30,8 +30,8 @@ void remove_unread_values(Basis& basis) {
   for (BasisLine& line : basis.lines)
     if (line.source.starts_with("  ")) line.source = line.source.substr(0, end_of_name(line.source));
   for (Error& warning : basis.warnings) {
-    const std::size_t begin = end_of_name(warning.what), end = warning.what.rfind(" is not read");
-    if (begin < end && end != std::string::npos) warning.what.erase(begin, end - begin);
+    const std::size_t begin = end_of_name(warning.what), end = warning.what.text.rfind(" is not read");
+    if (begin < end && end != std::string::npos) warning.what = std::string(warning.what.text).erase(begin, end - begin);
   }
 }
 

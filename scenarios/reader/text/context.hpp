@@ -73,7 +73,7 @@ class Context {
   };
 
   bool error(const Place& place, std::string what);  // Always false, so that a decoder can return it.
-  void warning(const Place& place, const Wording& what) { warnings.push_back(worded_error(place, what)); }
+  void warning(const Place& place, const Wording& what) { warnings.push_back({place, what}); }
   void explain(const Node& node, std::string value);  // Explains the value at the current path.
   void explain_default(std::string_view path, std::string value, std::string source);
   bool explains(std::string_view path) const {

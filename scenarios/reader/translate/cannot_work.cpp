@@ -267,7 +267,7 @@ std::string lines_said(const Scenario& scenario, const Breach& breach) {
 std::vector<analysis::Alarm> obstacles_by(const ObstacleRule& rule, const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<analysis::Alarm> obstacles;
   const auto add = [&](const std::string& subject, const Wording& words) {
-    obstacles.push_back(worded_alarm(analysis::Alarm::Kind::cannot_work, scenario.clusters[cluster].name, words, {subject}));
+    obstacles.push_back({analysis::Alarm::Kind::cannot_work, scenario.clusters[cluster].name, words, {subject}});
   };
   if (rule.of_scenario != nullptr) {
     for (const Breach& breach : rule.of_scenario(scenario, cluster))
@@ -303,7 +303,7 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
   const std::string& name = scenario.clusters[cluster].name;
   std::vector<analysis::Alarm> alarms, thresholds;
   for (const Rejection& rejection : rejections_of(scenario.clusters[cluster]))
-    alarms.push_back(worded_alarm(analysis::Alarm::Kind::cannot_work, name, rejection.words + ".", {rejection.subject}));
+    alarms.push_back({analysis::Alarm::Kind::cannot_work, name, rejection.words + ".", {rejection.subject}});
   for (const ObstacleRule& rule : obstacle_rules) {
     const std::vector<analysis::Alarm> found = obstacles_by(rule, scenario, world, cluster);
     if (found.empty()) continue;
@@ -316,7 +316,7 @@ std::vector<analysis::Alarm> obstacles_of(const Scenario& scenario, const world:
   }
   for (analysis::Alarm& alarm : alarms) alarm = unless_unread(std::move(alarm), scenario);
   if (scenario.clusters.size() > 1)
-    for (analysis::Alarm& alarm : alarms) alarm.set_words(analysis::plain(name) + ": " + alarm.parts());
+    for (analysis::Alarm& alarm : alarms) alarm.text = analysis::plain(name) + ": " + alarm.text;
   alarms.insert(alarms.end(), thresholds.begin(), thresholds.end());
   return alarms;
 }

@@ -173,7 +173,7 @@ std::optional<analysis::Alarm> threshold_alarm(const Scenario& scenario, std::si
   std::string text = scenario.clusters.size() > 1 ? analysis::plain(own.name) + ": " : "";
   text += fmt::format("{} up to {}. The figures assume {}.", fault.otherwise, analysis::listed(limits), analysis::listed(values));
   const Wording words = text + as_hint(" Set your own value with " + analysis::listed(keys) + '.');
-  analysis::Alarm alarm = worded_alarm(analysis::Alarm::Kind::conditional, own.name, words, {fault.subject});
+  analysis::Alarm alarm = analysis::Alarm{analysis::Alarm::Kind::conditional, own.name, words, {fault.subject}};
   alarm.limits = std::move(largest);
   return alarm;
 }

@@ -64,7 +64,7 @@ analysis::Alarm unless_unread(analysis::Alarm alarm, const Scenario& scenario) {
   if (!setting) return alarm;
   if (analysis::verdict_of({}, {alarm}).is_ruled_out()) alarm.subjects.emplace_back(analysis::unread_subject);
   alarm.kind = analysis::Alarm::Kind::conditional;
-  alarm.set_words(alarm.parts() + as_detail(" This may not hold, because nines did not read " + analysis::plain(*setting) + '.'));
+  alarm.text += as_detail(" This may not hold, because nines did not read " + analysis::plain(*setting) + '.');
   return alarm;
 }
 

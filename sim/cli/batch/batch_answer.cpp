@@ -66,7 +66,7 @@ analysis::DesignVerdict stored_verdict(const Row& row, ByteReader& from) {
   verdict.scope.left_out.resize(from.count(5));
   for (analysis::Omission& one : verdict.scope.left_out) {
     one.kind = static_cast<analysis::Omission::Kind>(from.byte());
-    one.words = from.text();
+    one.words = std::string(from.text());
     one.place = stored_place(from);
   }
   for (auto* texts : {&verdict.scope.assumed, &verdict.scope.decided_by}) {
@@ -133,7 +133,7 @@ analysis::Scorecard stored_card(const Row& row, ByteReader& from) {
     const auto score = std::ranges::find_if(card, [&](const analysis::Score& one) { return one.row->key == key; });
     if (score == card.end()) continue;
     score->text = text;
-    score->words = words;
+    score->words = std::string(words);
     score->mark = mark;
   }
   return card;
@@ -174,7 +174,7 @@ BatchAnswer evaluated_file(const BatchFiles& all, const BatchFile& file, const A
                 .metrics = std::move(report.metrics),
                 .expectations = std::move(report.expectations),
                 .warnings = std::move(report.warnings),
-                .alarms = std::move(report.raised)};
+                .alarms = std::move(report.alarms)};
   return answer;
 }
 

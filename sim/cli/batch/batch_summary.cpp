@@ -135,31 +135,30 @@ std::vector<std::string> BatchSummary::notes() const {
   return all;
 }
 
-analysis::AnswerTable BatchSummary::table() const {
-  using Align = analysis::AnswerTable::Align;
+analysis::Table BatchSummary::table() const {
   std::vector<analysis::NamedScorecard> cards;
   for (const BatchAnswer& answer : answers_)
     if (!answer.card.empty()) cards.push_back({{}, answer.card});
   std::vector<analysis::JoinedRows> columns = analysis::joined_rows(cards);
   if (columns.empty()) columns.push_back({"Verdict"});
-  analysis::AnswerTable table{.headings = {{"Scenario"}}, .is_long = true};
+  analysis::Table table = analysis::answer_table({"Scenario"}, analysis::Table::Fit::parts);
   if (has_several_clusters_)
     table.notes = {
         "For a scenario with several clusters, the availability is the share of time in which all of them are up. Every other figure is for the "
         "worst cluster."};
   for (const auto& [title, index] : columns) {
     const analysis::ScoreRow& row = analysis::score_rows()[index];
-    table.headings.push_back({title, {}, row.is_verdict() || row.loss ? Align::left : Align::right});
+    table.columns.push_back(row.is_verdict() || row.loss ? analysis::word_column(title) : analysis::figure_column(title));
   }
   for (const BatchAnswer& answer : answers_) {
-    std::vector<std::string>& cells = table.rows.emplace_back(std::vector{answer.path});
+    analysis::TableRow& cells = table.rows.emplace_back(1, answer.path);
     for (const analysis::JoinedRows& column : columns)
-      cells.push_back(!answer.card.empty() ? answer.card[column.row].text : cells.size() == 1 ? "✗ error" : "-");
+      cells.emplace_back(!answer.card.empty() ? answer.card[column.row].text : cells.size() == 1 ? "✗ error" : "-");
   }
   for (const auto& [title, cells] : further_columns()) {
-    table.headings.insert(table.headings.begin() + columns_up_to_requests, {title, "", Align::right});
+    table.columns.insert(table.columns.begin() + columns_up_to_requests, analysis::figure_column(title));
     auto cell = cells.begin();
-    for (std::vector<std::string>& row : table.rows) row.insert(row.begin() + columns_up_to_requests, *cell++);
+    for (analysis::TableRow& row : table.rows) row.insert(row.begin() + columns_up_to_requests, *cell++);
   }
   return table;
 }
@@ -185,10 +184,14 @@ std::string BatchSummary::text(const analysis::View& view) const {
 }
 
 std::string BatchSummary::markdown() const {
-  analysis::AnswerTable wrong{.headings = {{"Scenario"}, {"Finding"}, {"Details"}}}, rows = table();
+  analysis::Table wrong = analysis::answer_table({"Scenario", "Finding", "Details"}), rows = table();
   for (const Finding& one : findings_) wrong.rows.push_back({one.path, one.label, one.words});
   std::ranges::copy(notes(), std::back_inserter(rows.notes));
-  return "## " + analysis::escaped(title()) + "\n\n" + analysis::board::markdown(board_) + analysis::markdown(wrong) + analysis::markdown(rows);
+  analysis::Document document{{analysis::Document::Title{title(), title()}}};
+  document.append(document_of(board_));
+  document.add(std::move(wrong));
+  document.add(std::move(rows));
+  return analysis::markdown(document);
 }
 
 std::string BatchSummary::page() const {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "analysis/report/gate.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/cli/batch/batch_answer.hpp"
 
 namespace nines::scenarios {
@@ -41,7 +41,7 @@ class BatchSummary {
   std::vector<Column> further_columns() const;  // Those that the scorecard lacks.
   void add_findings(const BatchAnswer& answer);
   std::string title() const;
-  analysis::AnswerTable table() const;
+  analysis::Table table() const;
   std::vector<std::string> notes() const;
 
   const BatchFiles* files_;

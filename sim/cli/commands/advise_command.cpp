@@ -40,14 +40,15 @@
 #include "sim/run/earlier_work.hpp"
 #include "sim/run/evaluation.hpp"
 #include "sim/run/steps.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
 
 std::string advice_markdown(const Advice& advice, const analysis::Book& book, const Arguments& arguments) {
-  if (advice.alternatives.empty()) return markdown(book);
-  const std::string paper = markdown(*signed_paper(advice_paper(advice, book.answer), arguments.paper_title, arguments.paper_author));
-  return arguments.full || !arguments.sections.empty() ? markdown_after_paper(paper, book) : paper;
+  if (advice.alternatives.empty()) return markdown(document_of(book));
+  const auto paper = signed_paper(advice_paper(advice, book.answer), arguments.paper_title, arguments.paper_author);
+  return markdown(arguments.full || !arguments.sections.empty() ? document_of(*paper, book) : document_of(*paper));
 }
 
 std::string advice_text(const Advice& advice, const analysis::Book& book, Format format, const Arguments& arguments) {
@@ -170,7 +171,7 @@ Exit conclude(const AdviceInputs& inputs, Adviser& adviser, const std::string& s
     return Exit::input_or_output;
   }
   const auto is_broken = [](const analysis::Alarm& alarm) { return alarm.kind == analysis::Alarm::Kind::broken; };
-  if (std::any_of(advice.report.raised.begin(), advice.report.raised.end(), is_broken)) return Exit::internal_error;
+  if (std::any_of(advice.report.alarms.begin(), advice.report.alarms.end(), is_broken)) return Exit::internal_error;
   if (!values) {
     log_errors(values.error());
     return Exit::usage;

@@ -36,6 +36,7 @@
 #include "sim/commands/compare/gate_answer.hpp"
 #include "sim/commands/compare/gate_rules.hpp"
 #include "sim/commands/report/paper.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -66,7 +67,7 @@ Exit add_base(const Arguments& arguments, Compared& compared) {
   compared.adopted = std::move(base->adopted);
   all.front().side.name = arguments.operands.front();
   Contender earlier = base->is_new ? all.front() : Contender{.source = std::move(base->source), .side = {}, .outlined = std::move(outlined)};
-  earlier.side = {.name = base->name, .operand = base->name, .metrics = {}};
+  earlier.side = {{base->name}, base->name};
   all.insert(all.begin(), std::move(earlier));
   return Exit::fine;
 }
@@ -106,7 +107,7 @@ bool add_first_cluster(const Arguments& arguments, Compared& compared) {
   const auto loaded = [&](const std::string& operand) { return load(operand, embedded_catalogs(), arguments.settings, wanted_by(arguments)); };
   if (const auto base = loaded(operands.front()); base || base.error().outlined) return false;
   const auto head = loaded(operands.back());
-  Contender one{.source = std::nullopt, .side = {.name = operands.back(), .operand = operands.back(), .metrics = {}}};
+  Contender one{.source = std::nullopt, .side = {{operands.back()}, operands.back()}};
   if (head)
     one.source = head->source;
   else if (compares_outlines(arguments))
@@ -226,7 +227,7 @@ bool are_unrelated(const Contender& base, const Contender& head) {
 // Without a gate, a comparison asks which design to choose. So one design that fits is enough.
 analysis::DesignVerdict::Kind best_verdict(const analysis::Book& book) {
   auto best = analysis::DesignVerdict::Kind::cannot_work;
-  for (const analysis::Book::Design& design : book.designs) best = std::min(best, design.verdict.value_or(analysis::DesignVerdict{}).kind);
+  for (const analysis::DesignFigures& design : book.designs) best = std::min(best, design.verdict.kind);
   return best;
 }
 
@@ -258,21 +259,20 @@ analysis::Book book_of(const std::vector<Contender>& all, const Gated& gated, co
   return book;
 }
 
-// The Markdown of a gate is a comment on a pull request, and has no paper.
-std::string paper_before(Format format, const std::vector<Contender>& all, const analysis::Book& book, const Arguments& arguments) {
-  if (format != Format::markdown || arguments.gate) return {};
+std::string paper_markdown(const std::vector<Contender>& all, const analysis::Book& book, const Arguments& arguments) {
   std::vector<Side> sides(all.size());
   std::ranges::transform(all, sides.begin(), &Contender::side);
-  return markdown(*signed_paper(comparison_paper(sides, book.answer), arguments.paper_title, arguments.paper_author));
+  const auto paper = signed_paper(comparison_paper(sides, book.answer), arguments.paper_title, arguments.paper_author);
+  return markdown(arguments.full || !arguments.sections.empty() ? document_of(*paper, book) : document_of(*paper));
 }
 
 // A gate has one table, unless the user asks for more.
 std::string markdown_of(analysis::Book book, const Arguments& arguments) {
-  if (!arguments.gate || arguments.full) return markdown(book);
+  if (!arguments.gate || arguments.full) return markdown(document_of(book));
   book.headline.clear();
   std::erase_if(book.sheets,
-                [&](const analysis::Sheet& sheet) { return std::count(arguments.sections.begin(), arguments.sections.end(), sheet.key) == 0; });
-  return markdown(book);
+                [&](const analysis::Table& sheet) { return std::count(arguments.sections.begin(), arguments.sections.end(), sheet.key) == 0; });
+  return markdown(document_of(book));
 }
 
 std::string text_of(Format format, const analysis::Book& book, const Gated& gated, const analysis::Provenance& from, const Arguments& arguments) {
@@ -412,9 +412,8 @@ Exit deliver(const Arguments& arguments, const Compared& compared, AnswerWriter&
   Exit exit = Exit::fine;
   const auto page = [&] { return page_of_comparison(arguments, all, book); };
   const auto text_in = [&](Format kind) {
-    const std::string paper = paper_before(kind, all, book, arguments);
-    if (paper.empty()) return text_of(kind, book, gated, from, arguments);
-    return arguments.full || !arguments.sections.empty() ? markdown_after_paper(paper, book) : paper;
+    // The Markdown of a gate is a comment on a pull request, and has no paper.
+    return kind == Format::markdown && !arguments.gate ? paper_markdown(all, book, arguments) : text_of(kind, book, gated, from, arguments);
   };
   if (const auto written = out.write(text_in, {}, page); !written) {
     log_errors(written.error());

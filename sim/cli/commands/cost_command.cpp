@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "analysis/report/rewording.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "analysis/report/words.hpp"
 #include "analysis/stats/text.hpp"
 #include "scenarios/reader/schema/product_rules.hpp"
@@ -22,6 +22,7 @@
 #include "sim/run/bill/bill_sheets.hpp"
 #include "sim/run/figures/kafka/self_defeating.hpp"
 #include "sim/run/figures/layout_answer.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -96,7 +97,7 @@ std::string bill_text(const analysis::Book& book, Format format) {
   switch (format) {
     case Format::json: return json(book);
     case Format::csv: return csv(book.sheets[1]);
-    case Format::markdown: return markdown(book);
+    case Format::markdown: return markdown(document_of(book));
     default: return text(book);
   }
 }

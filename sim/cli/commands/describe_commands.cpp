@@ -31,6 +31,7 @@
 #include "sim/cli/view.hpp"
 #include "sim/run/figures/layout_answer.hpp"
 #include "scenarios/reader/text/strings.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -12,6 +12,7 @@
 #include "sim/cli/signals.hpp"
 #include "sim/cli/view.hpp"
 #include "sim/commands/explain/explanation.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -23,7 +24,7 @@ std::string explanation_text(const Evaluation& evaluation, const analysis::Book&
     case Format::mermaid: return analysis::mermaid(evaluation.world());
     case Format::dot: return analysis::dot(evaluation.world());
     case Format::json: return json(book);
-    case Format::markdown: return markdown(book);
+    case Format::markdown: return markdown(document_of(book));
     default: return text(book);
   }
 }
@@ -57,7 +58,7 @@ Exit explain(const Arguments& arguments) {
   const Exit ended = exit_after({explained.stop, explained.broken});
   const Exit exit = ended != Exit::fine ? ended : written ? printed : Exit::input_or_output;
   if (book.designs.empty()) return exit;  // A diagram and the deviations from the reference have no verdict.
-  return enforced_exit(exit, book.designs.front().verdict.value_or(analysis::DesignVerdict{}).kind, enforced_by(arguments));
+  return enforced_exit(exit, book.designs.front().verdict.kind, enforced_by(arguments));
 }
 
 }  // namespace nines::scenarios

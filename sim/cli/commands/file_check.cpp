@@ -297,7 +297,7 @@ CheckedDesign check_design(const Scenario& scenario) {
     if (std::none_of(scenario.warnings.begin(), scenario.warnings.end(), [&](const Error& warning) { return warning.what + '.' == alarm.text; }))
       design.flaws.push_back(alarm.text);
   const std::size_t open = scenario.expect.size() - judged.size();
-  const std::vector<std::string> left_out = left_out_said(verdict.scope.left_out);
+  const std::vector<Wording> left_out = left_out_said(verdict.scope.left_out);
   if (verdict.depends_on_unread()) {
     design.words = "is undecided, because a setting was not read";
     design.flaws.insert(design.flaws.begin(), left_out.begin(), left_out.end());

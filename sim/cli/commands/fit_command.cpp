@@ -74,7 +74,7 @@ tl::expected<std::vector<failure::Mode>, Exit> catalog_modes(const std::string& 
 
 void log_warnings_of_log(const Errors& warnings) {
   for (const Error& warning : warnings)
-    log_warning(warning.place.line > 0 ? fmt::format("{}:{}: {}", warning.place.file, warning.place.line, warning.what) : warning.what);
+    log_warning(warning.place.line > 0 ? fmt::format("{}:{}: {}", warning.place.file, warning.place.line, warning.what) : warning.what.text);
 }
 
 // An empty file or a condition that matches nothing is more often a mistake than a quiet time, so both need --update.

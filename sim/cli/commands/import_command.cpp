@@ -52,7 +52,7 @@ void warn_of_breaches(const Scenario& scenario, const ImportedScenario& imported
     Place place;
     for (const std::string& path : breach.paths)
       if (const int line = scenario.place_of(path).line; line > 0 && place.line == 0) place = imported.sources.at(static_cast<std::size_t>(line - 1));
-    warnings.push_back(worded_error(place, breach.words));
+    warnings.push_back({place, breach.words});
   }
 }
 

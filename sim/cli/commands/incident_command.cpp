@@ -23,6 +23,7 @@
 #include "sim/commands/incident/incident_report.hpp"
 #include "sim/run/figures/machine_notes.hpp"
 #include "sim/run/source/stored_texts.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -36,7 +37,7 @@ std::string text_of(const Played& played, const Scenario& scenario, Format forma
     case Format::json: return json(book_of(played, scenario, Readers::programs));
     case Format::html: return html(film_of(scenario, played));
     case Format::csv: return csv_of(played);
-    case Format::markdown: return markdown(book_of(played, scenario, Readers::people));
+    case Format::markdown: return markdown(document_of(book_of(played, scenario, Readers::people)));
     default: return text(book_of(played, scenario, Readers::people));
   }
 }
@@ -160,7 +161,7 @@ Exit incident_of_two(const Arguments& arguments) {
       case Format::json: return json(book);
       case Format::html: return pair_film(pair);
       case Format::csv: return csv(book.sheets.front());
-      case Format::markdown: return markdown(book);
+      case Format::markdown: return markdown(document_of(book));
       default: return text(book, analysis::View{});
     }
   };

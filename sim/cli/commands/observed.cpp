@@ -17,6 +17,7 @@
 #include "sim/commands/incident/observed/drill.hpp"
 #include "sim/commands/incident/observed/drill_answer.hpp"
 #include "sim/commands/incident/observed/period.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -33,7 +34,7 @@ Exit show_agreement(const Arguments& arguments, const analysis::Book& book, Agre
   const auto text_in = [&](Format format) {
     if (format == Format::html) return page;
     if (format == Format::csv) return csv(book.sheets.front());
-    return format == Format::json ? json(book) : format == Format::markdown ? markdown(book) : text(book);
+    return format == Format::json ? json(book) : format == Format::markdown ? markdown(document_of(book)) : text(book);
   };
   const Result<void> written = AnswerWriter(arguments).write(text_in);
   const Format format = arguments.format.value_or(Format::table);

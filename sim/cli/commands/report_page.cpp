@@ -80,7 +80,7 @@ std::string report_page(std::vector<Reported> subjects, std::optional<Designs> d
 Result<std::string> page_of_run(const Arguments& arguments, const Source& source, const analysis::Report& report) {
   const bool is_readable = can_be_read_again(arguments.operands.front());
   const std::string file = result_file_of(arguments);
-  analysis::Report stored = stored_answer(report.provenance, report.metrics, report.raised);
+  analysis::Report stored = stored_answer(report.provenance, report.metrics, report.alarms);
   stored.self_checks = report.self_checks;
   PageSubject subject{source, is_readable ? arguments.operands.front() : file, is_readable ? arguments.settings : std::vector<Setting>(), std::move(stored)};
   MaybeReported found = evaluated(with_page_effort(std::move(subject)), page_arguments(arguments));

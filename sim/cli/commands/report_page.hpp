@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "analysis/export/sweep_reading.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/cli/commands/report_subject.hpp"
 #include "sim/cli/options/arguments.hpp"
 #include "sim/commands/compare/contest.hpp"

@@ -33,6 +33,7 @@
 #include "sim/cli/view.hpp"
 #include "sim/run/earlier_work.hpp"
 #include "sim/run/source/stored_texts.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -62,7 +63,7 @@ std::string text_of(const analysis::Report& report, const std::vector<analysis::
     case Format::json: return analysis::json(report);
     case Format::jsonl: return json_lines(report);
     case Format::csv: return analysis::csv(report);
-    case Format::markdown: return analysis::markdown(report);
+    case Format::markdown: return analysis::markdown(document_of(report));
     case Format::junit: return analysis::junit(gates, report.provenance);
     case Format::github: return analysis::github(gates, report.provenance, report.provenance.answer + ' ' + analysis::headline(report));
     case Format::table:
@@ -158,7 +159,7 @@ Exit run_scenario(const Arguments& typed) {
   const auto written =
       out->write([&](Format format) { return text_of(report, gates, format); },
                  [&](const AnswerFile& file) {
-                   return run_files->at(file.path).finish(without_comments(report.provenance), report.metrics, report.self_checks, report.raised);
+                   return run_files->at(file.path).finish(without_comments(report.provenance), report.metrics, report.self_checks, report.alarms);
                  },
                  [&] { return page_of_run(arguments, *loaded->source, report); });
   if (!written) log_errors(written.error());
@@ -169,7 +170,7 @@ Exit run_scenario(const Arguments& typed) {
   if (shows_gates && std::ranges::none_of(gates, &analysis::Gate::counts) && !arguments.quiet)
     log_warning("this scenario has no expectations, so nothing is checked. Add them under 'expect:'");
   Exit printed = format == Format::github ? print_annotations(text) : print(text);
-  if (format == Format::github && !write_summary(analysis::markdown(report))) printed = Exit::input_or_output;
+  if (format == Format::github && !write_summary(analysis::markdown(document_of(report)))) printed = Exit::input_or_output;
   report_broken(evaluation, arguments);
   Exit exit = enforced_exit(exit_of_run(evaluation), verdict.kind, enforced_by(arguments));
   if (exit != Exit::internal_error && (!written || printed != Exit::fine)) exit = Exit::input_or_output;

@@ -32,6 +32,7 @@
 #include "sim/commands/sweep/conditions.hpp"
 #include "sim/commands/sweep/design_table.hpp"
 #include "sim/run/figures/machine_notes.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -100,11 +101,11 @@ Exit print_answer(const Arguments& arguments, const SweepSetup& setup, const Swe
     case Format::csv: return print_rows(result, ResultKind::csv);
     case Format::jsonl: return print_rows(result, ResultKind::jsonl);
     case Format::json: return print(json(book()));
-    case Format::markdown: return print(analysis::shortened(markdown(book()), analysis::most_of_a_comment));
+    case Format::markdown: return print(analysis::shortened(markdown(document_of(book())), analysis::most_of_a_comment));
     case Format::junit: return print(analysis::junit(gates.test_cases(), from));
     case Format::github: {
       const Exit printed = print_annotations(analysis::github(gates.annotations(), from, headline_of(result.overview(), setup)));
-      return write_summary(markdown(book())) ? printed : Exit::input_or_output;
+      return write_summary(markdown(document_of(book()))) ? printed : Exit::input_or_output;
     }
     case Format::table:
     case Format::mermaid:

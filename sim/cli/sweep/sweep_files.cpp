@@ -8,6 +8,7 @@
 #include "sim/cli/log.hpp"
 #include "sim/cli/options/words.hpp"
 #include "sim/commands/sweep/journal.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -85,7 +86,7 @@ Result<void> write_sweep_files(const Arguments& arguments, const SweepSetup& set
   const auto text_of = [&](Format format) {
     switch (format) {
       case Format::json: return json(answer.book());
-      case Format::markdown: return markdown(answer.book());
+      case Format::markdown: return markdown(document_of(answer.book()));
       case Format::junit: return analysis::junit(answer.gates(), from);
       default: return text(answer.book());
     }

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/report/gate.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/cli/answer_files.hpp"
 #include "sim/cli/exit.hpp"
 #include "sim/cli/sweep/sweep_setup.hpp"

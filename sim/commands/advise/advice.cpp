@@ -334,7 +334,7 @@ const Adviser::Confirmation& Adviser::confirm(std::uint64_t design) {
   const std::vector<analysis::Expectation> verdicts = evaluation.check(lines);
   found.fits = is_allowed(design) && found.candidate.figures.healthy >= needs_.least_capacity() && !(found.candidate.figures.cost > aim().cost);
   if (const auto& all = written.installation; all != nullptr && all->is_too_small()) found.fits = false;
-  found.candidate.verdict = analysis::verdict_of(verdicts, evaluation.report().raised);
+  found.candidate.verdict = analysis::verdict_of(verdicts, evaluation.report().alarms);
   put_scope(evaluation.report().subject.scope, verdicts, evaluation.report().metrics, found.candidate.verdict);
   // Other clusters are sized by an advice of their own.
   for (const analysis::Alarm& alarm : found.candidate.verdict.obstacles)
@@ -472,7 +472,7 @@ void Adviser::add_reasons(Advice& advice) {
   }
   if (advice.fits && needs_.growth) {
     advice.plan = plan_for(advice);
-    advice.warnings = plan_warnings(advice);
+    for (const std::string& warning : plan_warnings(advice)) advice.warnings.emplace_back(warning);
   }
   advice.alternatives = reasons.alternatives(choice);
   std::vector<Alternative> others;
@@ -521,10 +521,10 @@ Advice Adviser::advise(Detail detail) {
   const std::vector<LoadStudy::Disk> disks = study.filling_disks();
   advice.disk_lasts_s = seconds(disks.empty() ? Duration::max() : disks.front().rejects_after);
   advice.exports = study.deployment().service.exported > 0;
-  for (const Wording& missed : missed_by(found)) advice.missed.push_back(noted(missed, advice.wordings));
+  for (const Wording& missed : missed_by(found)) advice.missed.push_back(missed);
   if (!needs_.start && !offer_.is_own) advice.estimated_trips = estimated_trips(advice.choice->design.site, offer_, *catalogs_);
   if (needs_longer_simulation(advice.choice->index))
-    advice.missed.push_back(noted("The simulation is too short to decide" + as_hint(": raise simulation.replications in the scenario") + ".", advice.wordings));
+    advice.missed.push_back("The simulation is too short to decide" + as_hint(": raise simulation.replications in the scenario") + ".");
   if (!advice.fits && found.fits)
     advice.missed.push_back(fmt::format("This design has too little margin in uptime or capacity{}.",
                                         cluster_of(needs_).empty() ? "" : ", for this cluster or for others on its machines"));

@@ -58,12 +58,11 @@ struct OptionRow {
 // "one zone?": "saves 571 USD a month, but ..."
 struct Reason {
   std::string subject;
-  std::string words;
+  Wording words;
   std::string options{};           // With these, `nines advise` gives the design that the words describe. May be empty.
   std::optional<double> cost{};    // Of that design, for a month.
   std::optional<OptionRow> row{};  // That design, if it is at the location of the choice.
   std::optional<Claim> claim{};    // The words are made from it.
-  Wording wording{};               // The parts of `words`, if they have a hint. See wording_of().
 };
 
 // A design at one of the locations that the advice weighed.
@@ -71,7 +70,7 @@ struct Alternative {
   std::string title;      // "3 zones", "A standby"
   Candidate candidate;    // Its evaluation is that of its own scenario.
   std::string scenario;   // Its file.
-  std::string objection;  // A sentence that says why it is out of the question; empty if it meets all requirements.
+  Wording objection;      // A sentence that says why it is out of the question; empty if it meets all requirements.
   std::string options{};  // As in Reason.
   // Why it is listed. Candidate::index of a `platform`, a `break_even` or a `storage` may be that of another search.
   enum class Kind : std::uint8_t { location, platform, single, break_even, storage, tiered } kind{};
@@ -92,7 +91,7 @@ struct Advice {
   std::uint64_t designs = 0;         // How many were considered.
   bool fits = false;                 // The choice meets all requirements.
   std::optional<Candidate> choice;   // The design with the lowest bill or total that meets all requirements; or the nearest miss.
-  std::vector<std::string> missed;   // A sentence for each requirement that the choice misses, and for missing prices.
+  std::vector<Wording> missed;       // A sentence for each requirement that the choice misses, and for missing prices.
   std::vector<Reason> ways_out;      // If nothing meets all requirements: what each way out costs.
   std::vector<Reason> reasons;       // The next cheaper and better designs, and popular alternatives.
   std::vector<std::string> changes;  // "zone outages are 3 times as frequent as assumed"
@@ -110,16 +109,15 @@ struct Advice {
   // for products that have no other parts, and with Adviser::Detail::choice.
   std::optional<Candidate> whole{};
   std::string whole_scenario{};
-  std::vector<std::string> warnings{};  // Sentences that must be read first, although they do not change `fits`.
-  std::string place{};                  // As the user named it: "Frankfurt (eu-central-1)".
-  std::string break_even{};             // A clause on the costs of downtime at which the choice changes. Empty without such a cost.
-  std::string lever{};                  // A clause on the change that avoids the most failed requests. It may be empty.
-  std::string main_cause{};             // Likewise on the failure that fails the most requests, with its remedy.
-  std::vector<Claim> claims{};          // The limit of the load comes first.
-  std::vector<PlannedYear> plan{};      // Only with growth. It ends with the last year for which a design fits.
-  bool is_simplest{};                   // A slightly cheaper design fits too, but is harder to run.
-  std::optional<Candidate> tiered{};    // The choice with tiered storage, if that saves money or a long rebuild.
-  std::vector<Wording> wordings{};      // The parts of `missed` and `warnings`. See noted() and wording_of().
+  std::vector<Wording> warnings{};    // Sentences that must be read first, although they do not change `fits`.
+  std::string place{};                // As the user named it: "Frankfurt (eu-central-1)".
+  std::string break_even{};           // A clause on the costs of downtime at which the choice changes. Empty without such a cost.
+  std::string lever{};                // A clause on the change that avoids the most failed requests. It may be empty.
+  std::string main_cause{};           // Likewise on the failure that fails the most requests, with its remedy.
+  std::vector<Claim> claims{};        // The limit of the load comes first.
+  std::vector<PlannedYear> plan{};    // Only with growth. It ends with the last year for which a design fits.
+  bool is_simplest{};                 // A slightly cheaper design fits too, but is harder to run.
+  std::optional<Candidate> tiered{};  // The choice with tiered storage, if that saves money or a long rebuild.
   // The cheapest design at the location of the choice if a rebuild may take any time. Absent unless it is cheaper.
   std::optional<Candidate> slowly_rebuilt{};
 };

@@ -129,7 +129,7 @@ void add_scorecard(const Advice& advice, analysis::ClusterFigures figures, analy
 }
 
 // What keeps the other sites from meeting the requirements, if they would otherwise.
-void add_obstacles(const Advice& advice, std::vector<std::string>& alarms) {
+void add_obstacles(const Advice& advice, std::vector<Wording>& alarms) {
   for (const Alternative& one : advice.alternatives) {
     const Site& site = one.candidate.design.site;
     const bool is_unsupported = !site.unsupported.empty() && one.candidate.verdict.missed.empty() && &one != &advice.alternatives.front();
@@ -152,8 +152,8 @@ std::vector<const Alternative*> strategies_of(const Advice& advice) {
   return all;
 }
 
-analysis::Sheet strategies_sheet(const Advice& advice) {
-  analysis::Sheet sheet{.key = "strategies",
+analysis::Table strategies_sheet(const Advice& advice) {
+  analysis::Table sheet{.key = "strategies",
                         .title = "Ways to recover from the permanent loss of a zone or region",
                         .method = "the cheapest design of each kind that meets the requirements, or most of them",
                         .columns = {{"strategy", "Option", ""},
@@ -198,17 +198,13 @@ analysis::Sheet strategies_sheet(const Advice& advice) {
 }
 
 // The sheet has the verdicts as programs read them. The table has them as every answer words them.
-analysis::AnswerTable strategies_table(const Advice& advice, const analysis::Sheet& sheet) {
-  using enum analysis::AnswerTable::Align;
-  analysis::AnswerTable table;
+analysis::Table strategies_table(const Advice& advice, const analysis::Table& sheet) {
+  analysis::Table table = analysis::answer_table();
   for (const analysis::Column& column : sheet.columns)
-    if (!column.title.empty()) table.headings.push_back({column.title, "", column.unit.empty() ? left : right});
-  for (const std::vector<analysis::Cell>& row : sheet.rows) {
-    std::vector<std::string>& cells = table.rows.emplace_back();
-    for (std::size_t c = 0; c < table.headings.size(); ++c) cells.push_back(row[c].text);
-  }
-  if (has_totals(advice)) table.headings[2].title = analysis::total_title;  // It takes the place of the downtime, which it includes.
-  table.headings[3].title = "RTO";
+    if (column.is_shown()) table.columns.push_back(column);
+  for (const analysis::TableRow& row : sheet.rows) table.rows.emplace_back(row.begin(), row.begin() + std::ssize(table.columns));
+  if (has_totals(advice)) table.columns[2].title = analysis::total_title;  // It takes the place of the downtime, which it includes.
+  table.columns[3].title = "RTO";
   const std::vector<const Alternative*> all = strategies_of(advice);
   for (std::size_t r = 0; r < all.size(); ++r) {
     const analysis::DesignVerdict verdict = as_required(all[r]->candidate.verdict);
@@ -266,8 +262,8 @@ void add_figures(const Advice& advice, analysis::ShortAnswer& answer) {
     lines.push_back({"Estimated", "round-trip times are based on distance, not measured: " + analysis::listed(advice.estimated_trips)});
 }
 
-analysis::Sheet sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
-  analysis::Sheet sheet{
+analysis::Table sheet_of(const std::string& key, const std::string& title, const std::vector<Reason>& reasons, const std::string& currency) {
+  analysis::Table sheet{
       .key = key,
       .title = title,
       .method = "",
@@ -284,7 +280,7 @@ analysis::Sheet sheet_of(const std::string& key, const std::string& title, const
 }
 
 // The recommended design for programs.
-analysis::Sheet design_sheet(const Advice& advice) {
+analysis::Table design_sheet(const Advice& advice) {
   const Candidate& choice = *advice.choice;
   const Design& design = choice.design;
   const auto whole = [](std::size_t number) { return analysis::Cell{std::to_string(number), static_cast<double>(number)}; };
@@ -392,11 +388,11 @@ analysis::Book book_of(const Advice& advice) {
   answer.alarms = left_out_said(advice.choice->verdict.scope.left_out);
   if (!fits) answer.alarms.emplace_back("No design meets all of your requirements. The cluster below comes closest.");
   for (const std::string& missed : advice.missed) answer.alarms.push_back(analysis::plain(missed));
-  for (const analysis::Alarm& alarm : advice.report.raised) answer.alarms.push_back(alarm.text);
+  for (const analysis::Alarm& alarm : advice.report.alarms) answer.alarms.push_back(alarm.text);
   if (!fits) add_obstacles(advice, answer.alarms);
   answer.alarms.insert(answer.alarms.end(), advice.warnings.begin(), advice.warnings.end());
   book.designs.push_back(
-      {.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.raised, .verdict = advice.choice->verdict});
+      {.name = advice.report.provenance.scenario, .metrics = advice.report.metrics, .alarms = advice.report.alarms, .verdict = advice.choice->verdict});
   answer.board = advice_board(advice);
   answer.sentences.push_back(recommendation(advice));
   if (!cluster_of(advice.needs).empty())
@@ -431,7 +427,7 @@ analysis::Book book_of(const Advice& advice) {
   if (advice.whole) {
     book.sheets.push_back(installation_sheet(*advice.whole, advice.needs));
     if (const Priced* priced = advice.whole->evaluation->costs().bill())
-      for (analysis::Sheet& sheet : bill_sheets(priced->bill)) book.sheets.push_back(std::move(sheet));
+      for (analysis::Table& sheet : bill_sheets(priced->bill)) book.sheets.push_back(std::move(sheet));
   }
   return reworded(std::move(book), {.has_own_sites = advice.needs.has_own_sites()});
 }

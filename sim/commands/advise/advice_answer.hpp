@@ -1,7 +1,7 @@
 // An advice as sentences that can be read aloud, and as tables.
 #pragma once
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/advise/advice.hpp"
 
 namespace nines::analysis {

@@ -34,7 +34,7 @@ std::vector<std::string> head_of(const Advice& advice, const Offer& offer) {
   if (advice.needs.growth)
     lines.push_back("That is the load one year from now. Today it is " + load_said(as_stated(advice.needs)) + growth_said(advice.needs) + '.');
   for (const std::string& missed : advice.missed) lines.push_back("ATTENTION: " + missed);
-  for (const analysis::Alarm& alarm : advice.report.raised) lines.push_back("ATTENTION: " + alarm.text);
+  for (const analysis::Alarm& alarm : advice.report.alarms) lines.push_back("ATTENTION: " + alarm.text);
   for (const std::string& warning : advice.warnings) lines.push_back("Note: " + warning);
   for (const Reason& line : business_lines(advice.needs)) lines.push_back(line.subject + ": " + line.words);
   lines.insert(lines.end(),

@@ -47,7 +47,7 @@ void add_missing(const analysis::Metrics& metrics, const std::vector<std::string
 
 // Gives the row of the design that the advice shows its alarms, its scorecard, the figures of other clusters, and those that its lines of `expect:` name.
 void add_confirmed(const analysis::Report& report, const std::vector<Expectation>& lines, Row& row) {
-  row.alarms = report.raised;
+  row.alarms = report.alarms;
   std::vector<std::string> names = metrics_named_by(lines);
   names.insert(names.end(), shared.begin(), shared.end());
   names.insert(names.end(), {named::zones, named::demand_met, named::cost_total_year});

@@ -154,7 +154,7 @@ std::optional<double> Adviser::cost_with_usual_tasks(const Design& choice) const
 void Adviser::add_warnings(Advice& advice) {
   const Candidate& choice = advice.choice.value();
   const auto money = [&](double amount) { return analysis::money_said(amount, offer_.currency); };
-  const auto warn = [&](const Wording& words) { advice.warnings.push_back(noted(words, advice.wordings)); };
+  const auto warn = [&](const Wording& words) { advice.warnings.push_back(words); };
   if (!offer_.caveat.empty()) advice.warnings.push_back(offer_.caveat);
   if (advice.whole && !needs_.start && !needs_.business.describes_process()) {
     const auto cost = cost_with_usual_tasks(choice.design);
@@ -183,13 +183,13 @@ void Adviser::add_warnings(Advice& advice) {
   if (advice.fits && low < needed * (1 - 1e-9))
     advice.warnings.push_back(fmt::format("This design has no safety margin. At the low end of the estimate, it sustains {} of the required {}.{}",
                                           load_amount(low, needs_), load_amount(needed, needs_), needs_.no_margin ? "" : " No available design has a margin."));
-  for (const Error& warning : design_warnings(choice.evaluation->scenario())) warn(warning.parts().changed(analysis::capitalized) + ".");
+  for (const Error& warning : design_warnings(choice.evaluation->scenario())) warn(warning.what.changed(analysis::capitalized) + ".");
 }
 
 void Adviser::add_recovery_warnings(Advice& advice) const {
   const Candidate& choice = advice.choice.value();
   const Site& site = choice.design.site;
-  std::vector<std::string>& warnings = advice.warnings;
+  std::vector<Wording>& warnings = advice.warnings;
   if (site.fallback == Site::Fallback::local_backups && site.regions.size() == 1)
     warnings.push_back(needs_.has_own_sites() ? "There is no second site, so the backups are lost with the cluster."
                                               : offer_.title + " has no second region in " + needs_.business.data_in +
@@ -206,10 +206,9 @@ void Adviser::add_recovery_warnings(Advice& advice) const {
   if (!needs_.recovery || !advice.whole || choice.design.installation != nullptr) return;
   if (const auto rto = advice.whole->evaluation->metric(choices_.cluster, analysis::named::rto);
       rto && rto->value > seconds(*needs_.recovery) && advice.fits)
-    warnings.push_back(noted(fmt::format("With {} of history, the recovery takes {}.", analysis::exact_time_said(seconds(needs_.business.kept())),
-                                         analysis::time_said(rto->value.value_or(0))) +
-                                 as_hint(" To apply the RTO to the history too, add --whole."),
-                             advice.wordings));
+    warnings.push_back(fmt::format("With {} of history, the recovery takes {}.", analysis::exact_time_said(seconds(needs_.business.kept())),
+                                   analysis::time_said(rto->value.value_or(0))) +
+                       as_hint(" To apply the RTO to the history too, add --whole."));
 }
 
 }  // namespace nines::scenarios

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/base/result.hpp"
 #include "sim/commands/advise/needs.hpp"
 #include "sim/run/source/source.hpp"

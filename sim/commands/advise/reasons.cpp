@@ -408,12 +408,12 @@ const std::optional<Reasons::Elsewhere>& Reasons::cheapest_at(std::size_t site) 
   return found;
 }
 
-std::string Reasons::objection_to(const Candidate& other) const {
+Wording Reasons::objection_to(const Candidate& other) const {
   const Needs& needs = adviser_.needs_;
   const Site& site = other.design.site;
   if (other.verdict.is_met())
     return adviser_.is_sound(other.index) ? "" : "The loss of one zone can stop it, or it has another flaw that 'nines validate' reports.";
-  if (!other.verdict.misses(analysis::named::rpo) || !needs.lost_data) return analysis::verdict_said(other.verdict);
+  if (!other.verdict.misses(analysis::named::rpo) || !needs.lost_data) return analysis::verdict_wording(other.verdict);
   // By how much a daily backup misses a short RPO says nothing.
   analysis::DesignVerdict rest = other.verdict;
   std::erase_if(rest.missed, [](const analysis::Expectation& line) { return line.metric == analysis::named::rpo; });
@@ -422,7 +422,7 @@ std::string Reasons::objection_to(const Candidate& other) const {
   const char* place = site.is_own ? "site" : "region";
   if (site.regions.size() == 2 && !site.has_failover) return words + fmt::format("With only two {}s, the loss of one can break the quorum.", place);
   if (*needs.lost_data == 0s) return words + fmt::format("If its {} is destroyed, the latest data is lost.", place);
-  if (site.regions.size() > 1 || site.fallback == Site::Fallback::hot_standby) return analysis::verdict_said(other.verdict);
+  if (site.regions.size() > 1 || site.fallback == Site::Fallback::hot_standby) return analysis::verdict_wording(other.verdict);
   const Scenario scenario = adviser_.judge_.scenario(other.index);
   const Duration takes = std::max(least_backup_time, copy_time(scenario, scenario.clusters[adviser_.choices_.cluster], *needs.lost_data));
   return words + fmt::format("Backups cannot meet an RPO of {}, because each backup takes {}.", analysis::exact_time_said(seconds(*needs.lost_data)),
@@ -460,7 +460,7 @@ std::optional<Alternative> Reasons::one_machine() {
   Candidate single = adviser_.option(*design);
   single.verdict = adviser_.verdict_at(*design);
   single.evaluation = std::make_shared<const Evaluation>(adviser_.judge_.rank(adviser_.judge_.scenario(*design)));
-  std::string objection = objection_to(single);
+  Wording objection = objection_to(single);
   if (objection.empty() && !may_advise_one_broker(needs)) objection = "On-premises, a single machine is recommended only if you ask for it.";
   return Alternative{option_title(single.design, needs),
                      single,

@@ -56,7 +56,7 @@ class Reasons {
   };
   const std::optional<Elsewhere>& cheapest_at(std::size_t site);
   std::optional<Alternative> one_machine();
-  std::string objection_to(const Candidate& other) const;
+  Wording objection_to(const Candidate& other) const;
   bool add_larger_disks(const Candidate& choice, std::vector<Reason>& reasons);
   Judge::Among near_in_size(const Candidate& choice);
   std::optional<Candidate> add_better(const Candidate& choice, std::vector<Reason>& reasons);

@@ -154,7 +154,7 @@ std::vector<Reason> business_lines(const Needs& needs) {
   std::vector<Reason> lines;
   if (business.busiest_day || (business.load && (business.load->unit_s > 1 || business.load->counts_tasks || business.busy_hours))) {
     const Wording load = load_line(needs);
-    lines.push_back({.subject = "Load", .words = load.text, .wording = load});
+    lines.push_back({.subject = "Load", .words = load});
   }
   if (std::string words = process_line(needs); !words.empty())
     lines.push_back({product_of(needs).counts_instances() ? "Process" : analysis::capitalized(load_words(needs)), std::move(words)});
@@ -197,7 +197,7 @@ std::vector<Reason> installation_lines(const Candidate& whole, const Needs& need
   return lines;
 }
 
-analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
+analysis::Table installation_sheet(const Candidate& whole, const Needs& needs) {
   const Installation& installation = *whole.design.installation;
   std::vector<SizedPart> parts{brokers_of(whole, needs)};
   for (const auto& store : {installation.storage, installation.reports})
@@ -205,7 +205,7 @@ analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs) {
   for (const Program& program : installation.programs)
     parts.push_back({program_called(program.name), program.replicas, program.request.cpu, static_cast<double>(program.request.memory_bytes) / 0x1p30,
                      0, installation.has_programs_on_storage ? installation.storage.value().machine : installation.machine});
-  analysis::Sheet sheet{.key = "installation",
+  analysis::Table sheet{.key = "installation",
                         .title = "The whole installation",
                         .method = "the search sizes the brokers, and fixed rules size the other parts; sizes are per process",
                         .columns = {{"part", "part", ""},

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/advise/advice.hpp"
 #include "sim/commands/advise/installation.hpp"
 
@@ -18,7 +18,7 @@ const char* storage_called(const Store& store);                // "Elasticsearch
 std::string programs_place(const Installation& installation);  // "3 x m6g.large", "the brokers' machines"
 // Lines on the brokers, the storage and the other programs of a design that has an installation.
 std::vector<Reason> installation_lines(const Candidate& whole, const Needs& needs);
-analysis::Sheet installation_sheet(const Candidate& whole, const Needs& needs);  // The same for programs.
+analysis::Table installation_sheet(const Candidate& whole, const Needs& needs);  // The same for programs.
 
 // "brokers 420, secondary storage 310, traffic 90"; empty without prices.
 std::string bill_parts(const Candidate& whole);

@@ -170,8 +170,8 @@ std::string line_of(const ChangedSetting& changed) {
   return changed.path + ": " + shown(changed.base) + " -> " + shown(changed.head) + (at.empty() ? "" : " (" + at + ")");
 }
 
-analysis::Sheet sheet_of(const std::vector<ChangedSetting>& changed) {
-  analysis::Sheet sheet{.key = "changed_settings",
+analysis::Table sheet_of(const std::vector<ChangedSetting>& changed) {
+  analysis::Table sheet{.key = "changed_settings",
                         .title = "What was changed",
                         .method = "",
                         .columns = {{"setting", "setting", ""}, {"base", "base", ""}, {"head", "head", ""}, {"where", "where", ""}},
@@ -183,12 +183,12 @@ analysis::Sheet sheet_of(const std::vector<ChangedSetting>& changed) {
   return sheet;
 }
 
-std::optional<analysis::Sheet> bill_difference(const Scenario& base, const Scenario& head) {
+std::optional<analysis::Table> bill_difference(const Scenario& base, const Scenario& head) {
   if (base.prices == nullptr || head.prices == nullptr) return std::nullopt;
   const auto before = bill_of(base), after = bill_of(head);
   if (!before || !after || before->bill.currency != after->bill.currency) return std::nullopt;
   const std::string unit = before->bill.currency + "/month";
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "bill_difference",
       .title = "Monthly bill, in " + before->bill.currency,
       .method = "exact arithmetic; items that cost the same are left out",

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/base/result.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
 
@@ -22,13 +22,13 @@ struct ChangedSetting {
 // Names, questions, expectations and simulation settings are left out, because they do not change the design.
 std::vector<ChangedSetting> changed_settings(const Scenario& base, const Scenario& head);
 
-analysis::Sheet sheet_of(const std::vector<ChangedSetting>& changed);
+analysis::Table sheet_of(const std::vector<ChangedSetting>& changed);
 // The subjects of the changed settings, each once and worded for a sentence: "the type of machines", "the load".
 std::vector<std::string> subjects_of(const std::vector<ChangedSetting>& changed);
 std::string line_of(const ChangedSetting& changed);  // "cluster.replication: 3 -> 1 (cluster.yaml:13)"
 
 // The monthly bills of both scenarios, item by item: items that were added, removed or changed, and the totals. Nothing if a scenario has no bill, or
 // if the currencies differ.
-std::optional<analysis::Sheet> bill_difference(const Scenario& base, const Scenario& head);
+std::optional<analysis::Table> bill_difference(const Scenario& base, const Scenario& head);
 
 }  // namespace nines::scenarios

@@ -78,8 +78,8 @@ analysis::Cell limits(const Metric* metric) {
 // The resource that limits throughput.
 analysis::Cell binding(const Metric* metric) { return {metric != nullptr && metric->binding ? workload::name(metric->binding->resource) : "-", {}}; }
 
-analysis::Sheet availability(const std::vector<Line>& lines) {
-  analysis::Sheet sheet{.key = "availability",
+analysis::Table availability(const std::vector<Line>& lines) {
+  analysis::Table sheet{.key = "availability",
                         .title = "Availability",
                         .method = "intervals: 95 %",
                         .columns = {{"scenario", "scenario", ""},
@@ -96,8 +96,8 @@ analysis::Sheet availability(const std::vector<Line>& lines) {
   return sheet;
 }
 
-analysis::Sheet load(const std::vector<Line>& lines) {
-  analysis::Sheet sheet{.key = "load",
+analysis::Table load(const std::vector<Line>& lines) {
+  analysis::Table sheet{.key = "load",
                         .title = "Throughput and latency",
                         .method = "throughput is that of the bottleneck; the column 'over the years' is simulated",
                         .columns = {{"scenario", "scenario", ""},
@@ -160,14 +160,14 @@ Avoided avoided_between(const std::vector<Line>& lines) {
 
 std::string money_of(const Metric& cost) { return cost.unit.substr(0, cost.unit.find('/')); }
 
-analysis::Sheet price(const std::vector<Line>& lines) {
+analysis::Table price(const std::vector<Line>& lines) {
   Wording why_not;
   const auto all = choices(lines, why_not);
   const Metric* any = lines.empty() ? nullptr : lines.front().cost(named::cost_month);
   const std::string money = all && any != nullptr ? any->unit.substr(0, any->unit.find('/')) : "money";
   const bool has_total = std::ranges::any_of(lines, [](const Line& line) { return line.cost(named::cost_total_year) != nullptr; });
   const Metric* downtime_cost = lines.empty() ? nullptr : lines.front().cost(named::cost_downtime);
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "price",
       .title = "Cost",
       .method =
@@ -276,8 +276,12 @@ void add_load_alarm(const Line& line, analysis::ShortAnswer& answer) {
     answer.alarms.push_back(analysis::plain(line.name) + " sustains its load only " + analysis::percent_up(*met->value) + " of the time.");
 }
 
+void add_before_full_stop(Wording& sentence, const std::string& more) {
+  sentence = sentence.changed([&](std::string part) { return part.ends_with('.') ? part.insert(part.size() - 1, more) : part; });
+}
+
 // The scorecards side by side, and the yearly total if a design has one.
-analysis::AnswerTable scorecards_of(const std::vector<Line>& lines) {
+analysis::Table scorecards_of(const std::vector<Line>& lines) {
   std::vector<analysis::NamedScorecard> cards;
   std::vector<std::string> totals{analysis::total_title};
   for (const Line& line : lines) {
@@ -288,8 +292,8 @@ analysis::AnswerTable scorecards_of(const std::vector<Line>& lines) {
     const std::string total = analysis::total_text(line.judged->metrics), range = analysis::total_range(line.judged->metrics);
     totals.push_back(total.empty() ? "-" : range.empty() ? total : fmt::format("{} ({})", total, range));
   }
-  analysis::AnswerTable table = analysis::side_by_side(cards);
-  if (std::ranges::count(totals, "-") < std::ssize(lines)) table.rows.push_back(std::move(totals));
+  analysis::Table table = analysis::side_by_side(cards);
+  if (std::ranges::count(totals, "-") < std::ssize(lines)) table.rows.emplace_back(totals.begin(), totals.end());
   return table;
 }
 
@@ -348,8 +352,7 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   const bool differ = paid != nullptr && pays != nullptr && paid->unit != pays->unit;
   if (!surcharge || !answer.alarms.empty()) {  // A design that cannot carry its load gets no price for avoided downtime.
     answer.sentences.push_back(sentence + '.');
-    if (differ)
-      answer.sentences.push_back(noted("Their bills are in different currencies" + as_hint(". Use --currency to convert them") + ".", answer.wordings));
+    if (differ) answer.sentences.push_back("Their bills are in different currencies" + as_hint(". Use --currency to convert them") + ".");
     return &better;
   }
   const double extra = head_is_better ? *surcharge : -*surcharge;
@@ -361,8 +364,8 @@ const Line* add_verdict(const Line& base, const Line& head, analysis::ShortAnswe
   const std::string each = have_totals ? "" : ". That is " + rough_money_said(per_minute(extra, minutes), money) + " for each minute saved";
   answer.sentences.push_back(sentence + ", and costs " + analysis::money_said(12 * extra, money) + " a year more" + each + '.');
   if (base.is_ruled_out() || head.is_ruled_out() || have_totals) return &better;
-  std::string& worth = answer.sentences.emplace_back(worth_sentence(better, worse, extra, money));
-  if (!but_less_safe(worse, better).empty()) worth.insert(worth.size() - 1, ". This does not count the value of its greater safety");
+  Wording& worth = answer.sentences.emplace_back(worth_sentence(better, worse, extra, money));
+  if (!but_less_safe(worse, better).empty()) add_before_full_stop(worth, ". This does not count the value of its greater safety");
   return &better;
 }
 
@@ -377,8 +380,7 @@ void add_safety(const std::vector<Line>& lines, const Line* favoured, const std:
     if (answer.sentences.empty() || (favoured != nullptr && favoured != &line)) {
       if (is_news) answer.sentences.push_back(analysis::plain(line.name) + words + '.');
     } else {
-      std::string& first = answer.sentences.front();
-      first.insert(first.size() - 1, ". However, " + (favoured != nullptr ? "it" : analysis::plain(line.name)) + words);
+      add_before_full_stop(answer.sentences.front(), ". However, " + (favoured != nullptr ? "it" : analysis::plain(line.name)) + words);
     }
   }
 }
@@ -395,9 +397,8 @@ void add_differences(const Side& base, const Side& head, analysis::ShortAnswer& 
 void add_business_case(const std::vector<Line>& lines, const Decision& decision, analysis::ShortAnswer& answer) {
   if (!decision.exchange.empty()) answer.sentences.push_back(decision.exchange);
   if (!decision.has_one_downtime_cost)
-    answer.sentences.push_back(noted("The designs assume different costs of downtime, so they are not ranked by total cost." +
-                                         as_hint(" Give each the same operations.downtimeCost, businessHours and maintenanceWindow."),
-                                     answer.wordings));
+    answer.sentences.push_back("The designs assume different costs of downtime, so they are not ranked by total cost." +
+                               as_hint(" Give each the same operations.downtimeCost, businessHours and maintenanceWindow."));
   if (const Scenario* priced = decision.is_by_total ? with_downtime_cost(lines) : nullptr) {
     const std::string flips = decision.break_even.empty() ? "" : ' ' + analysis::capitalized(analysis::plain(decision.break_even)) + '.';
     answer.sentences.insert(answer.sentences.begin(),
@@ -405,7 +406,7 @@ void add_business_case(const std::vector<Line>& lines, const Decision& decision,
     const auto has_other_hours = [&](const Line& line) {
       return line.side->scenario != nullptr && line.side->scenario->operations.value_or(Operations{}).coverage != priced->operations.value().coverage;
     };
-    if (!priced->costs.staff && std::ranges::any_of(lines, has_other_hours)) answer.alarms.push_back(noted(unpriced_on_call(), answer.wordings));
+    if (!priced->costs.staff && std::ranges::any_of(lines, has_other_hours)) answer.alarms.push_back(unpriced_on_call());
   }
 }
 
@@ -424,7 +425,7 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
   const auto all = choices(lines, why_not);
   if (!all) {
     answer.table = scorecards_of(all_lines);
-    answer.sentences.push_back(noted("The cost per minute of downtime saved is not known: " + why_not + ".", answer.wordings));
+    answer.sentences.push_back("The cost per minute of downtime saved is not known: " + why_not + ".");
     return;
   }
   std::vector<std::string> worth_it, safer, cells{"Worth it?"};
@@ -447,7 +448,7 @@ void add_worth(const std::vector<Line>& all_lines, analysis::ShortAnswer& answer
   by_cost.insert(by_cost.end(), ruled_out.begin(), ruled_out.end());
   cells.insert(cells.end(), ruled_out.size(), "no: it is ruled out");
   answer.table = scorecards_of(by_cost);
-  answer.table.rows.push_back(std::move(cells));
+  answer.table.rows.emplace_back(cells.begin(), cells.end());
   if (ruled_out.empty() && has_possible)
     answer.sentences.push_back((worth_it.size() == 1 ? "The cheapest and most available is " : "More money buys more availability, in this order: ") +
                                analysis::listed(worth_it) +
@@ -480,7 +481,7 @@ void add_scopes(const Decision& decision, analysis::ShortAnswer& answer) {
   std::vector<std::string> left_out;
   for (const JudgedSide& one : decision.sides) {
     const std::string name = analysis::plain(one.side->name) + ": ";
-    for (const Wording& sentence : left_out_wordings(one.verdict.scope.left_out)) left_out.push_back(noted(name + sentence, answer.wordings));
+    for (const Wording& sentence : left_out_said(one.verdict.scope.left_out)) left_out.push_back(name + sentence);
     const analysis::AnswerLine whole = analysis::whole_line(one.metrics);
     if (!whole.words.empty()) answer.lines.push_back({whole.figure, name + whole.words});
   }
@@ -537,7 +538,7 @@ analysis::Book comparison(const std::vector<Side>& answers) {
     // The alarms on load are there already, also for results that store none.
     for (const analysis::Alarm& alarm : side.alarms)
       if (alarm.kind != analysis::Alarm::Kind::too_small && alarm.kind != analysis::Alarm::Kind::often_overloaded)
-        book.answer.alarms.push_back(noted(analysis::plain(side.name) + ": " + alarm.parts(), book.answer.wordings));
+        book.answer.alarms.push_back(analysis::plain(side.name) + ": " + alarm.text);
   }
   add_scopes(decision, book.answer);
   book.answer.board = decision.board;

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/compare/side.hpp"
 
 namespace nines::scenarios {

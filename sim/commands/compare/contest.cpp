@@ -50,8 +50,8 @@ Result<bool> fill_side(Contender& one, Scenario scenario, Request request, Outco
   one.provenance = report.provenance;
   one.side.metrics = report.metrics;
   add_expected_metrics(evaluation, one.side);
-  weigh_problems(evaluation.scenario(), evaluation.world(), report.raised, one.side.metrics);
-  one.side.alarms = report.raised;
+  weigh_problems(evaluation.scenario(), evaluation.world(), report.alarms, one.side.metrics);
+  one.side.alarms = report.alarms;
   one.side.knows_alarms = true;
   one.side.series = series.clusters();
   if (one.side.series.front().down_s.empty()) one.side.series.clear();

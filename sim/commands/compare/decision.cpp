@@ -54,8 +54,8 @@ analysis::Metrics in_currency_of(const Scenario* payer, analysis::Metrics metric
 }
 
 JudgedSide judged_side(const Side& side, const Side* model, analysis::Metrics converted) {
-  JudgedSide judged{.side = &side, .requirements = side.scenario == nullptr ? side.stored_verdicts : std::vector<analysis::Expectation>()};
-  judged.metrics = std::move(converted);
+  JudgedSide judged{{side.name, std::move(converted), side.alarms}, &side};
+  if (side.scenario == nullptr) judged.requirements = side.stored_verdicts;
   for (const analysis::Metric& metric : side.metrics)
     if (analysis::without_cluster(metric) == analysis::named::downtime && (judged.down == nullptr || metric.value > judged.down->value))
       judged.down = &metric;

@@ -13,14 +13,13 @@
 
 namespace nines::scenarios {
 
-struct JudgedSide {
+// The figures of a side, with all money in the currency of the comparison.
+struct JudgedSide : analysis::DesignFigures {
   const Side* side = nullptr;
   const analysis::Metric* down = nullptr;  // Of the cluster that is down most.
   std::vector<analysis::Expectation> requirements{};
-  analysis::DesignVerdict verdict{};
   std::optional<double> cost{}, total{};  // cost.month and cost.total_year.
   std::string standing{};                 // Only of the first design: "Recommended", "Closest".
-  analysis::Metrics metrics{};            // Those of the side, with all money in the currency of the comparison.
   std::vector<std::string> unbilled{};    // The items that its bill leaves out, although the bill of a rival has them.
 };
 

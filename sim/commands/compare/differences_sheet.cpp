@@ -18,7 +18,7 @@ std::string signed_text(const Metric& metric, double value) {
   return value == 0 ? std::string("0") : (value > 0 ? "+" : "-") + amount_text(metric, std::fabs(value));
 }
 
-void add_difference(analysis::Sheet& sheet, const Change& change, double further) {
+void add_difference(analysis::Table& sheet, const Change& change, double further) {
   const Metric& metric = *change.head;
   Change shown = change;
   const Worsening by = worsening(change, further);
@@ -55,8 +55,8 @@ void add_difference(analysis::Sheet& sheet, const Change& change, double further
                         {method}});
 }
 
-analysis::Sheet differences_sheet(const Side& base, const Side& head, const GateRules& rules) {
-  analysis::Sheet sheet{.key = "differences",
+analysis::Table differences_sheet(const Side& base, const Side& head, const GateRules& rules) {
+  analysis::Table sheet{.key = "differences",
                         .title = "What " + head.name + " (HEAD) changes against " + base.name + " (BASE)",
                         .method = "intervals: 95 %; " + pairing_words(base, head) + "; unpaired: from two independent results",
                         .columns = {{"metric", "metric", ""},

@@ -1,7 +1,7 @@
 // The tables of the differences between two designs: metrics with their intervals, settings, and the items of the bills.
 #pragma once
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/compare/gate.hpp"
 
 namespace nines::scenarios {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "analysis/report/gate.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "analysis/stats/known_metrics.hpp"
 #include "sim/commands/compare/side.hpp"
 
@@ -57,7 +57,7 @@ Result<void> check_tolerances(const GateRules& rules);
 
 struct Gated {
   std::vector<analysis::Gate> gates;
-  std::vector<analysis::Sheet> sheets;  // The differences, the changed settings, and both bills.
+  std::vector<analysis::Table> sheets;  // The differences, the changed settings, and both bills.
   std::vector<std::string> notes;       // Remarks for the user, as complete sentences.
   bool decided = true;                  // False if more replications can change the verdict.
   // The changes that the gate cannot judge, each at its line. Those that may matter come first. They affect the verdict only through
@@ -76,6 +76,6 @@ struct Gated {
 Gated gate(const Side& base, const Side& head, const GateRules& rules);
 
 // The gates as a table for programs.
-analysis::Sheet gates_sheet(const std::vector<analysis::Gate>& gates);
+analysis::Table gates_sheet(const std::vector<analysis::Gate>& gates);
 
 }  // namespace nines::scenarios

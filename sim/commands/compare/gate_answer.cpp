@@ -92,8 +92,8 @@ void add_notes(const char* label, const std::vector<std::string>& lines, std::ve
     notes.push_back(fmt::format("{}: {} more. Use --format json to list them all.", label, lines.size() - most_listed_changes));
 }
 
-analysis::AnswerTable checks_table(const Gated& gated, const Side& base, const Side& head) {
-  analysis::AnswerTable table{.headings = {{"Check"}, {"Before"}, {"After"}, {"Result"}}};
+analysis::Table checks_table(const Gated& gated, const Side& base, const Side& head) {
+  analysis::Table table = analysis::answer_table({"Check", "Before", "After", "Result"});
   for (const Gate& gate : gated.gates) table.rows.push_back({analysis::plain(gate.row.label), gate.row.base, gate.row.head, result_cell(gate)});
   table.notes = notes_of(gated);
   table.notes.insert(table.notes.begin(), "Before (BASE): " + base.operand + ". After (HEAD): " + head.operand + '.');
@@ -116,8 +116,8 @@ std::string verdict_sentence(const Gated& gated) {
          others + missing_figures_said(gated);
 }
 
-analysis::Sheet unjudged_sheet(const Gated& gated) {
-  analysis::Sheet sheet{
+analysis::Table unjudged_sheet(const Gated& gated) {
+  analysis::Table sheet{
       .key = "not_judged", .title = "", .method = "", .columns = {{"change", "", ""}, {"where", "", ""}, {"may_matter", "", ""}}, .rows = {}, .notes = {}};
   for (const Gate& gate : gated.unjudged)
     sheet.rows.push_back({{gate.because}, {place_text(gate.place)}, {sheet.rows.size() < gated.may_matter ? "yes" : "no"}});
@@ -157,8 +157,8 @@ void put_verdict(const Gated& gated, const Side& base, const Side& head, analysi
   book.sheets.insert(book.sheets.begin(), {gates_sheet(gated.gates), unjudged_sheet(gated)});
 }
 
-analysis::Sheet gates_sheet(const std::vector<analysis::Gate>& gates) {
-  analysis::Sheet sheet{.key = "gates",
+analysis::Table gates_sheet(const std::vector<analysis::Gate>& gates) {
+  analysis::Table sheet{.key = "gates",
                         .title = "What must not get worse",
                         .method = "",
                         .columns = {{"verdict", "verdict", ""}, {"gate", "gate", ""}, {"because", "because", ""}, {"where", "where", ""}},

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/compare/gate.hpp"
 
 namespace nines::scenarios {
@@ -18,6 +18,6 @@ void put_verdict(const Gated& gated, const Side& base, const Side& head, analysi
 const char* verdict_key(analysis::Verdict verdict);
 std::string verdict_sentence(const Gated& gated);
 std::vector<std::string> notes_of(const Gated& gated);
-analysis::Sheet unjudged_sheet(const Gated& gated);
+analysis::Table unjudged_sheet(const Gated& gated);
 
 }  // namespace nines::scenarios

@@ -11,7 +11,7 @@
 
 #include "analysis/choose/frontier.hpp"
 #include "analysis/stats/paired.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 
 namespace nines::scenarios {
 

@@ -133,11 +133,6 @@ void add_of(Variants& variants, std::size_t c, std::vector<Departure>& all) {
 
 }  // namespace
 
-std::vector<Departure> departures_of(const Scenario& scenario) {
-  Variants variants(Evaluator().evaluate(scenario), {});
-  return departures_of(variants);
-}
-
 std::vector<Departure> departures_of(Variants& variants) {
   std::vector<Departure> all;
   for (std::size_t c = 0; c < variants.base().scenario().clusters.size(); ++c) add_of(variants, c, all);

@@ -11,6 +11,8 @@
 
 namespace nines::scenarios {
 
+class Variants;
+
 struct Departure {
   std::string cluster;
   std::string what;      // For example "two replicas".
@@ -22,6 +24,6 @@ struct Departure {
 };
 
 // All differences, cluster by cluster, not sorted by importance.
-std::vector<Departure> departures_of(const Scenario& scenario);
+std::vector<Departure> departures_of(Variants& variants);
 
 }  // namespace nines::scenarios

@@ -76,8 +76,8 @@ analysis::AnswerLine giving_up_line(const Cluster& cluster) {
   return {"Long outage", "clients give up reconnecting after " + analysis::time_said(seconds(after)) + ". To prevent this, " + remedy->what};
 }
 
-analysis::Sheet client_settings_sheet(const Cluster& cluster) {
-  analysis::Sheet sheet{
+analysis::Table client_settings_sheet(const Cluster& cluster) {
+  analysis::Table sheet{
       .key = "client_settings",
       .title = {},
       .method = "calculated from the library's timers: the time until the last client has left a dead server, in a cluster of three",

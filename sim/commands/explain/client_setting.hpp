@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "analysis/report/short_answer.hpp"
 #include "sim/commands/explain/improve.hpp"
 
@@ -20,6 +20,6 @@ analysis::AnswerLine client_wait_line(const Cluster& cluster);
 std::optional<Improvement> reconnect_proposal(const Cluster& cluster);
 analysis::AnswerLine giving_up_line(const Cluster& cluster);
 
-analysis::Sheet client_settings_sheet(const Cluster& cluster);  // All known ones, for programs.
+analysis::Table client_settings_sheet(const Cluster& cluster);  // All known ones, for programs.
 
 }  // namespace nines::scenarios

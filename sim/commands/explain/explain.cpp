@@ -73,14 +73,14 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
   const world::Options& world = evaluation.world();
   const auto& [places, cuts, solved, loss] = evaluation.diagnosis().clusters[c];
   const std::string of = sheet_suffix(world, c), name = of.empty() ? std::string() : world.clusters[c].name + ": ";
-  const auto add = [&](analysis::Sheet sheet) { book.sheets.emplace_back(std::move(sheet)).key += of; };
+  const auto add = [&](analysis::Table sheet) { book.sheets.emplace_back(std::move(sheet)).key += of; };
   const analysis::Metrics& metrics = evaluation.report().metrics;
   if (const auto* down = analysis::find(metrics, metric_prefix(world, c) + analysis::named::downtime); down != nullptr && down->value)
     book.headline.push_back(fmt::format("{}{} nines: {} a year in which at least one partition does not accept writes.", name,
                                         nines_text(*down->value / minutes_a_year), analysis::time_said(60 * *down->value)));
   if (solved) book.headline.push_back(division_of(*solved, world, analysis::full_disk_shares(evaluation.world(), c).some.value));
   add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
-  for (const analysis::Sheet& sheet : {request_causes_sheet(request_losses(evaluation, c)), client_settings_sheet(evaluation.scenario().clusters[c])})
+  for (const analysis::Table& sheet : {request_causes_sheet(request_losses(evaluation, c)), client_settings_sheet(evaluation.scenario().clusters[c])})
     if (!sheet.rows.empty()) add(sheet);
   if (solved || !places.atoms.empty()) add_structure(world, places, c, cuts, solved ? Numbers::with : Numbers::without, of, book);
   if (solved && solved->repairs_wait)
@@ -105,8 +105,8 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
   }
 }
 
-analysis::Sheet remedy_sheet(const Improvement& remedy) {
-  analysis::Sheet sheet{.key = "remedy",
+analysis::Table remedy_sheet(const Improvement& remedy) {
+  analysis::Table sheet{.key = "remedy",
                         .title = "To meet the requirements: " + remedy.what,
                         .method = "the cheapest of the changes tried that misses no requirement",
                         .columns = {analysis::verbatim_column("path", "write"), analysis::verbatim_column("value", "as")},
@@ -116,8 +116,8 @@ analysis::Sheet remedy_sheet(const Improvement& remedy) {
   return sheet;
 }
 
-analysis::Sheet repair_sheet(const Improvement& change) {
-  analysis::Sheet sheet = remedy_sheet(change);
+analysis::Table repair_sheet(const Improvement& change) {
+  analysis::Table sheet = remedy_sheet(change);
   sheet.key = "repair";
   sheet.title = "To make the design work: " + change.what;
   sheet.method = "in each of up to five rounds, the cheapest change that fixes the most problems";
@@ -140,7 +140,7 @@ Explained explanation(Variants& variants, const Catalogs& catalogs, const std::o
   const std::size_t clusters = world.clusters.size();
   analysis::Book book;
   book.title = title_of(scenario.metadata);
-  book.designs = {{scenario.metadata.name, report.metrics, report.raised, analysis::verdict_of(report)}};
+  book.designs = {{scenario.metadata.name, report.metrics, report.alarms, analysis::verdict_of(report)}};
   for (std::size_t c = 0; c < clusters; ++c) add_cluster(evaluation, c, book);
   if (!world.services.capabilities.empty())
     book.sheets.push_back(diagnosis.capabilities.empty() ? counted_capability_sheet(world, report.metrics) : capability_sheet(world, diagnosis.capabilities));
@@ -151,7 +151,7 @@ Explained explanation(Variants& variants, const Catalogs& catalogs, const std::o
   for (std::size_t c = 0; c < clusters; ++c) add_load(scenario, world, c, sheet_suffix(world, c), book);
   // An unstable cluster needs other timers or disks first.
   const bool is_unstable =
-      std::any_of(report.raised.begin(), report.raised.end(), [](const auto& alarm) { return alarm.kind == analysis::Alarm::Kind::unstable; });
+      std::any_of(report.alarms.begin(), report.alarms.end(), [](const auto& alarm) { return alarm.kind == analysis::Alarm::Kind::unstable; });
   // No change can be said to save downtime that is not known.
   const bool lacks_downtime = std::ranges::any_of(
       report.metrics, [](const analysis::Metric& metric) { return is_withheld(metric) && is_called(metric, analysis::named::downtime); });

@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/explain/improve.hpp"
 #include "sim/commands/explain/protect.hpp"
 #include "sim/run/answer.hpp"

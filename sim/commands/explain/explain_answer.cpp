@@ -238,7 +238,7 @@ analysis::ShortAnswer explained(const Evaluation& evaluation, const std::vector<
     add_repair(*repaired, currency, answer);
   else if (analysis::verdict_of(report.expectations, {}).kind == analysis::DesignVerdict::Kind::missed)
     add_remedy(remedy, currency, answer);
-  answer.alarms.insert(answer.alarms.end(), report.alarms.begin(), report.alarms.end());
+  for (const analysis::Alarm& alarm : report.alarms) answer.alarms.push_back(alarm.text);
   for (std::size_t c = 0; c < clusters; ++c) {
     const analysis::ClusterFigures figures{&report.metrics, metric_prefix(evaluation.world(), c), report.subject.clusters[c]};
     std::vector<analysis::AnswerLine> lines{analysis::availability_and_requests_line(figures)};

@@ -22,8 +22,8 @@ analysis::Cell duration_cell(Duration duration) {
 }
 analysis::Cell number_cell(double value) { return {analysis::said(value), value}; }
 
-analysis::Sheet filling_sheet(const LoadStudy& study) {
-  analysis::Sheet sheet{.key = "stuck_exporter",
+analysis::Table filling_sheet(const LoadStudy& study) {
+  analysis::Table sheet{.key = "stuck_exporter",
                         .title = "Time until the disk is full if exports stop",
                         .method = "exact for this load; the disk holds the state of its replicas and all log written since exports stopped",
                         .columns = {{"broker", "fullest disk", ""},
@@ -41,8 +41,8 @@ analysis::Sheet filling_sheet(const LoadStudy& study) {
   return sheet;
 }
 
-analysis::Sheet stops_sheet(const analysis::FullDisks& full) {
-  analysis::Sheet sheet{.key = "export_stops",
+analysis::Table stops_sheet(const analysis::FullDisks& full) {
+  analysis::Table sheet{.key = "export_stops",
                         .title = "What stops exports, and how often that fills the disks",
                         .method = "calculated fault by fault; scripted faults are left out",
                         .columns = {{"mode", "fault", ""},
@@ -62,8 +62,8 @@ analysis::Sheet stops_sheet(const analysis::FullDisks& full) {
   return sheet;
 }
 
-analysis::Sheet sizes_sheet(const BrokerDisks& disks, const analysis::FullDisks& full, const LoadStudy& study) {
-  analysis::Sheet sheet{.key = "disk_sizes",
+analysis::Table sizes_sheet(const BrokerDisks& disks, const analysis::FullDisks& full, const LoadStudy& study) {
+  analysis::Table sheet{.key = "disk_sizes",
                         .title = "How large the disks must be",
                         .method = "exact for this load; the downtime counts only full disks of this size",
                         .columns = {{"stop", "exports stop for", "s"},
@@ -112,11 +112,11 @@ std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, con
   return analysis::AnswerLine{"Full disk", words};
 }
 
-std::vector<analysis::Sheet> disk_sheets(const Scenario& scenario, const world::Options& world, std::size_t cluster, const LoadStudy& study) {
+std::vector<analysis::Table> disk_sheets(const Scenario& scenario, const world::Options& world, std::size_t cluster, const LoadStudy& study) {
   const services::Exporter* exporter = world::exporter_of(world, cluster);
   if (exporter == nullptr) return {};
   const analysis::FullDisks full(world, cluster);
-  std::vector<analysis::Sheet> sheets{filling_sheet(study)};
+  std::vector<analysis::Table> sheets{filling_sheet(study)};
   if (exporter->throttles_after < exporter->fills_after)
     sheets.front().notes.push_back("After " + analysis::time_said(seconds(exporter->throttles_after)) +
                                    ", the write rate limit rejects more and more of the load.");

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/run/figures/load_study.hpp"
 
 namespace nines::scenarios {
@@ -22,6 +22,6 @@ std::optional<LargerDisks> larger_disks(const Scenario& scenario, const world::O
 std::optional<analysis::AnswerLine> full_disk_line(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 // Empty if the cluster exports nothing.
-std::vector<analysis::Sheet> disk_sheets(const Scenario& scenario, const world::Options& world, std::size_t cluster, const LoadStudy& study);
+std::vector<analysis::Table> disk_sheets(const Scenario& scenario, const world::Options& world, std::size_t cluster, const LoadStudy& study);
 
 }  // namespace nines::scenarios

@@ -45,7 +45,7 @@ std::vector<analysis::Cell> state_row(const LoadStudy::State& state, double dema
 }
 
 // Adds the source of the measured costs, and the CPU use that the measurements predict for this demand.
-void add_calibration(const Cluster& cluster, double demand, analysis::Sheet& sheet) {
+void add_calibration(const Cluster& cluster, double demand, analysis::Table& sheet) {
   const Calibration& calibration = *cluster.calibration;
   sheet.notes.push_back("Costs: " + calibration.source + '.');
   if (!calibration.line || demand <= 0) return;
@@ -57,10 +57,10 @@ void add_calibration(const Cluster& cluster, double demand, analysis::Sheet& she
   sheet.notes.push_back(note + '.');
 }
 
-analysis::Sheet states_sheet(const LoadStudy& study) {
+analysis::Table states_sheet(const LoadStudy& study) {
   const Cluster& cluster = study.cluster();
   const double demand = study.demand();
-  analysis::Sheet sheet{.key = "capacity",
+  analysis::Table sheet{.key = "capacity",
                         .title = "Throughput in " + load_unit(cluster, command_words(cluster) + std::string(" per second")) + ", and its bottleneck",
                         .method = "bottleneck analysis, with commands spread evenly over the partitions; the latency is an analytical approximation",
                         .columns = {{"state", "when", ""},
@@ -94,8 +94,8 @@ analysis::Sheet states_sheet(const LoadStudy& study) {
 }
 
 // Shows how latency grows with the load, at these shares of the capacity.
-analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shares) {
-  analysis::Sheet sheet{.key = "latency",
+analysis::Table curve_sheet(const LoadStudy& study, std::span<const double> shares) {
+  analysis::Table sheet{.key = "latency",
                         .title = "Latency against load",
                         .method = "analytical approximation; above 80 % of the capacity it is up to a third too high",
                         .columns = {{"share", "of capacity", "1"},
@@ -123,8 +123,8 @@ analysis::Sheet curve_sheet(const LoadStudy& study, std::span<const double> shar
 }
 
 // Shows the throughput with more cores per machine, and with more brokers, nodes and partitions in the same proportions.
-analysis::Sheet scale_sheet(const LoadStudy& study) {
-  analysis::Sheet sheet{.key = "scale",
+analysis::Table scale_sheet(const LoadStudy& study) {
+  analysis::Table sheet{.key = "scale",
                         .title = "Larger machines or more of them",
                         .method = "bottleneck analysis, with the same placement rule and the same number of partitions per broker",
                         .columns = {{"change", "change", ""},
@@ -150,7 +150,7 @@ analysis::Sheet scale_sheet(const LoadStudy& study) {
 
 }  // namespace
 
-analysis::Sheet latency_against_load(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
+analysis::Table latency_against_load(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
   std::vector<double> shares;
   for (int permille = 20; permille < 995; permille += permille < 800 ? 20 : 5) shares.push_back(permille / 1000.0);  // The curve rises at its end.
   return curve_sheet(LoadStudy(scenario, world, cluster), shares);
@@ -158,7 +158,7 @@ analysis::Sheet latency_against_load(const Scenario& scenario, const world::Opti
 
 void add_load(const Scenario& scenario, const world::Options& world, std::size_t index, const std::string& of, analysis::Book& book) {
   const LoadStudy study(scenario, world, index);
-  const auto add = [&](analysis::Sheet sheet) {
+  const auto add = [&](analysis::Table sheet) {
     sheet.key += of;
     if (!of.empty()) sheet.title += " (" + scenario.clusters[index].name + ')';
     book.sheets.push_back(std::move(sheet));
@@ -166,7 +166,7 @@ void add_load(const Scenario& scenario, const world::Options& world, std::size_t
   add(states_sheet(study));
   add(curve_sheet(study, std::array{0.1, 0.25, 0.5, 0.7, 0.8, 0.9, 0.95}));
   add(scale_sheet(study));
-  for (analysis::Sheet& sheet : disk_sheets(scenario, world, index, study)) add(std::move(sheet));
+  for (analysis::Table& sheet : disk_sheets(scenario, world, index, study)) add(std::move(sheet));
 }
 
 }  // namespace nines::scenarios

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
 
@@ -15,6 +15,6 @@ namespace nines::scenarios {
 void add_load(const Scenario& scenario, const world::Options& world, std::size_t cluster, const std::string& of, analysis::Book& book);
 
 // The latency at many shares of the capacity, with all nodes and without the most important one: enough points for a smooth curve.
-analysis::Sheet latency_against_load(const Scenario& scenario, const world::Options& world, std::size_t cluster);
+analysis::Table latency_against_load(const Scenario& scenario, const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

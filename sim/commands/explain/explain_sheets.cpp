@@ -30,8 +30,8 @@ double nines_of(double down) { return down > 0 ? analysis::nines_of(down) : 0; }
 
 std::string nines_text(double down) { return down > 0 ? fixed(std::floor(10 * nines_of(down) + 1e-9) / 10, 1) : "-"; }
 
-analysis::Sheet attribution_sheet(const analysis::Attribution& answer, const std::vector<std::string>& modes, const analysis::GapSum& gaps) {
-  analysis::Sheet sheet{.key = "attribution",
+analysis::Table attribution_sheet(const analysis::Attribution& answer, const std::vector<std::string>& modes, const analysis::GapSum& gaps) {
+  analysis::Table sheet{.key = "attribution",
                         .title = "Downtime by failure mode",
                         .method = "losses and 'but for it' exact; last straw's share of time sampled at " +
                                   analysis::counted(answer.drawn, "instants of loss") + ", minimal cuts " + (answer.shared_solved ? "exact" : "sampled at the same") +
@@ -80,8 +80,8 @@ analysis::Sheet attribution_sheet(const analysis::Attribution& answer, const std
   return sheet;
 }
 
-analysis::Sheet tornado_sheet(const analysis::Sensitivity& answer, const std::vector<std::string>& modes) {
-  analysis::Sheet sheet{.key = "tornado",
+analysis::Table tornado_sheet(const analysis::Sensitivity& answer, const std::vector<std::string>& modes) {
+  analysis::Table sheet{.key = "tornado",
                         .title = "Sensitivity: each rate and duration is set to the catalogue's bounds, one at a time",
                         .method = "quorum losses are recomputed for each row, and failover time is scaled with the rate",
                         .columns = {{"mode", "mode", ""},
@@ -110,8 +110,8 @@ analysis::Sheet tornado_sheet(const analysis::Sensitivity& answer, const std::ve
   return sheet;
 }
 
-analysis::Sheet purchase_sheet(const analysis::Sensitivity& answer, const std::vector<std::string>& modes) {
-  analysis::Sheet sheet{.key = "half_nine",
+analysis::Table purchase_sheet(const analysis::Sensitivity& answer, const std::vector<std::string>& modes) {
+  analysis::Table sheet{.key = "half_nine",
                         .title = "How to gain another half nine, which means " + significant(answer.aim * minutes_a_year, 3) + " min/year",
                         .method = "exact, by bisection on the rate",
                         .columns = {{"modes", "modes", ""}, {"rate_factor", "rate ×", "1"}},
@@ -129,8 +129,8 @@ analysis::Sheet purchase_sheet(const analysis::Sensitivity& answer, const std::v
   return sheet;
 }
 
-analysis::Sheet data_loss_sheet(const analysis::DataLoss& answer, const std::vector<std::string>& modes) {
-  analysis::Sheet sheet{.key = "data_loss",
+analysis::Table data_loss_sheet(const analysis::DataLoss& answer, const std::vector<std::string>& modes) {
+  analysis::Table sheet{.key = "data_loss",
                         .title = "Acknowledged commands lost: no replica keeps them, or operators restore a backup",
                         .method = answer.lost.unexamined > 0 ? "lower bound, because not every state was examined"
                                                              : std::string(answer.is_sharp() ? "exact to 1 %" : "approximated") +
@@ -156,10 +156,10 @@ analysis::Sheet data_loss_sheet(const analysis::DataLoss& answer, const std::vec
   return sheet;
 }
 
-analysis::Sheet backup_sheet(const world::BackupRestore& backup, const analysis::DataLoss& loss) {
+analysis::Table backup_sheet(const world::BackupRestore& backup, const analysis::DataLoss& loss) {
   const double takes_s = restoring_takes_s(backup);
   const auto time = [](double s) { return analysis::Cell{analysis::human_time(s, 3), s}; };
-  analysis::Sheet sheet{.key = "backup",
+  analysis::Table sheet{.key = "backup",
                         .title = "Restoring a backup after data loss",
                         .method = "exact; the loss can happen at any time between two backups, and the steps run one after the other",
                         .columns = {{"every", "backups every", "s"},
@@ -178,8 +178,8 @@ analysis::Sheet backup_sheet(const world::BackupRestore& backup, const analysis:
   return sheet;
 }
 
-analysis::Sheet capability_sheet(const world::Options& world, const std::vector<std::optional<analysis::CapabilityAnswer>>& answers) {
-  analysis::Sheet sheet{
+analysis::Table capability_sheet(const world::Options& world, const std::vector<std::optional<analysis::CapabilityAnswer>>& answers) {
+  analysis::Table sheet{
       .key = "capabilities",
       .title = "What users can do",
       .method =
@@ -204,8 +204,8 @@ analysis::Sheet capability_sheet(const world::Options& world, const std::vector<
   return sheet;
 }
 
-analysis::Sheet departures_sheet(const std::vector<Departure>& departures) {
-  analysis::Sheet sheet{.key = "reference",
+analysis::Table departures_sheet(const std::vector<Departure>& departures) {
+  analysis::Table sheet{.key = "reference",
                         .title = "Compared with the reference architecture",
                         .method = "the downtime of the design minus its downtime with the one change",
                         .columns = {{"what", "here", ""},
@@ -222,8 +222,8 @@ analysis::Sheet departures_sheet(const std::vector<Departure>& departures) {
   return sheet;
 }
 
-analysis::Sheet improvements_sheet(const std::vector<Improvement>& improvements) {
-  analysis::Sheet sheet{.key = "improvements",
+analysis::Table improvements_sheet(const std::vector<Improvement>& improvements) {
+  analysis::Table sheet{.key = "improvements",
                         .title = {},
                         .method = "the downtime of the design minus its downtime with the one change",
                         .columns = {{"what", "change", ""},
@@ -246,13 +246,13 @@ analysis::Sheet improvements_sheet(const std::vector<Improvement>& improvements)
   return sheet;
 }
 
-analysis::Sheet protection_sheet(const Protection& protection, const std::string& site) {
+analysis::Table protection_sheet(const Protection& protection, const std::string& site) {
   const auto data = [](const std::optional<double>& s) { return s ? analysis::Cell{analysis::human_time(*s, 3), *s} : analysis::Cell{"all", {}}; };
   const auto back = [](const SiteLoss& loss) {
     const double s = loss.elsewhere_s + loss.restoring_s;
     return analysis::Cell{analysis::human_time(s, 3), s};
   };
-  analysis::Sheet sheet{.key = "protection",
+  analysis::Table sheet{.key = "protection",
                         .title = {},
                         .method = "exact; the first columns show the current design, and the others show the design with the change",
                         .columns = {{"site", "lost", ""},
@@ -280,8 +280,8 @@ analysis::Sheet protection_sheet(const Protection& protection, const std::string
   return sheet;
 }
 
-analysis::Sheet counted_causes_sheet(const analysis::Metrics& shares) {
-  analysis::Sheet sheet{.key = "attribution",
+analysis::Table counted_causes_sheet(const analysis::Metrics& shares) {
+  analysis::Table sheet{.key = "attribution",
                         .title = "Downtime by failure mode",
                         .method = "simulated; each outage is attributed to its last fault",
                         .columns = {{"mode", "mode", ""}, {"trigger", "last straw", "1"}, {"limits", "95 %", ""}, {"outages", "outages", ""}},
@@ -295,8 +295,8 @@ analysis::Sheet counted_causes_sheet(const analysis::Metrics& shares) {
   return sheet;
 }
 
-analysis::Sheet counted_capability_sheet(const world::Options& world, const analysis::Metrics& metrics) {
-  analysis::Sheet sheet = capability_sheet(world, {});
+analysis::Table counted_capability_sheet(const world::Options& world, const analysis::Metrics& metrics) {
+  analysis::Table sheet = capability_sheet(world, {});
   sheet.method = "simulated";
   sheet.columns.back().title = "main causes";
   for (const services::Capability& capability : world.services.capabilities) {

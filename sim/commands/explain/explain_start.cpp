@@ -59,11 +59,11 @@ std::vector<std::string> start_notes(const world::Options& world, std::size_t cl
 
 }  // namespace
 
-std::optional<analysis::Sheet> start_sheet(const world::Options& world, std::size_t cluster) {
+std::optional<analysis::Table> start_sheet(const world::Options& world, std::size_t cluster) {
   if (!world.clusters[cluster].start.costs.is_added) return std::nullopt;
   failure::Site site = world::site_of(world);
   site.starts = world::start_table_of(world, site);
-  analysis::Sheet sheet{.key = "starts",
+  analysis::Table sheet{.key = "starts",
                         .title = "How long a restarted broker needs until its replicas count towards the quorum",
                         .method = "exact means for the slowest broker; the costs of the steps are measured roughly or assumed",
                         .columns = {{"fault", "after", ""},

@@ -4,12 +4,12 @@
 #include <cstddef>
 #include <optional>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/world/options.hpp"
 
 namespace nines::scenarios {
 
 // One row for each failure mode that stops brokers of the cluster. Absent if its starts are not added to faults.
-std::optional<analysis::Sheet> start_sheet(const world::Options& world, std::size_t cluster);
+std::optional<analysis::Table> start_sheet(const world::Options& world, std::size_t cluster);
 
 }  // namespace nines::scenarios

@@ -163,7 +163,7 @@ void add_cuts(const world::Options& options, const analysis::Model& model, const
   std::stable_sort(sorted.begin(), sorted.end(), [&](const Pattern& a, const Pattern& b) {
     return numbers == Numbers::with ? a.probability > b.probability : a.example.size() < b.example.size();
   });
-  analysis::Sheet sheet{.key = "cut_sets" + of,
+  analysis::Table sheet{.key = "cut_sets" + of,
                         .title = "What must fail together: minimal cut sets of up to three places (a set of one is a single point of failure)",
                         .method = numbers == Numbers::with ? "all sets enumerated; a set's share of time is the exact product of its "
                                                              "unavailabilities, and overlapping sets are each counted in full"
@@ -190,7 +190,7 @@ void add_cuts(const world::Options& options, const analysis::Model& model, const
 
 void add_importance(const world::Options& options, const analysis::Model& model, std::size_t cluster, const std::string& of, analysis::Book& book) {
   const failure::Site site = world::site_of(options);
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "importance" + of,
       .title = "Importance of each place: the unavailability if it never fails, and if it has failed",
       .method = "exact, computed three times per place; Fussell-Vesely: 1 - U(never down)/U; achievement: U(down)/U; reduction: U/U(never down)",
@@ -234,7 +234,7 @@ void add_structure(const world::Options& options, const analysis::Model& model, 
 void add_survival(const world::Options& options, std::size_t cluster, const std::string& of, analysis::Book& book) {
   const auto partitions = static_cast<double>(options.clusters[cluster].partitions.size());
   const std::string counted = analysis::counted(static_cast<std::uint64_t>(partitions), "partitions") + " of " + options.clusters[cluster].name;
-  analysis::Sheet matrix{.key = "survival" + of,
+  analysis::Table matrix{.key = "survival" + of,
                          .title = "What survives: " + counted + " after the loss of",
                          .method = "counted from the placement, with each leader on its preferred broker",
                          .columns = {{"lose", "lose", ""},
@@ -254,7 +254,7 @@ void add_survival(const world::Options& options, std::size_t cluster, const std:
   }
   book.sheets.push_back(std::move(matrix));
 
-  analysis::Sheet blast{
+  analysis::Table blast{
       .key = "blast_radius" + of,
       .title = "Blast radius: " + counted + " hit by one fault of",
       .method =

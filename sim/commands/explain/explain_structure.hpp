@@ -8,7 +8,7 @@
 
 #include "analysis/why/cut_sets.hpp"
 #include "models/world/options.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 
 namespace nines::scenarios {
 

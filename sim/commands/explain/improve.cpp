@@ -105,11 +105,6 @@ std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster
   return good;
 }
 
-std::vector<Improvement> improvements_of(const Scenario& scenario, std::size_t cluster, const Catalogs& catalogs, const Reread& reread) {
-  Variants variants(Evaluator().evaluate(scenario), {}, reread);
-  return improvements_of(variants, cluster, catalogs);
-}
-
 std::string as_written(const Setting& setting) { return setting.path + ": " + setting.value; }
 
 }  // namespace nines::scenarios

@@ -15,6 +15,8 @@
 
 namespace nines::scenarios {
 
+class Variants;
+
 struct Improvement {
   std::string what;                   // For example "keep five copies of each partition".
   std::vector<Setting> settings;      // In the form that --set accepts.
@@ -34,7 +36,7 @@ using Reread = std::function<Result<Scenario>(const std::vector<Setting>&)>;
 
 // The improvements of one cluster, sorted by the price of an avoided failed command. Omits changes that gain less than 5 %, that leave too
 // little capacity for the load, or that the product's release does not support.
-std::vector<Improvement> improvements_of(const Scenario& scenario, std::size_t cluster, const Catalogs& catalogs, const Reread& reread);
+std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster, const Catalogs& catalogs);
 
 // The setting as a line of the scenario's file: "cluster.spread: zone".
 std::string as_written(const Setting& setting);

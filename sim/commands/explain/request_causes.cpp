@@ -26,8 +26,8 @@ std::string request_causes_said(const std::vector<RequestCause>& causes, std::si
   return analysis::listed(all);
 }
 
-analysis::Sheet request_causes_sheet(const RequestLosses& losses) {
-  analysis::Sheet sheet{
+analysis::Table request_causes_sheet(const RequestLosses& losses) {
+  analysis::Table sheet{
       .key = "request_causes", .title = {}, .method = losses.method, .columns = {{"mode", "mode", ""}, {"share", "share", "1"}}, .rows = {}, .notes = {}};
   for (const RequestCause& cause : request_causes(losses))
     sheet.rows.push_back({{cause.mode}, {analysis::fixed(100 * cause.share, 0) + " %", cause.share}});

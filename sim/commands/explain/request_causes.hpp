@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/run/request_losses.hpp"
 
 namespace nines::scenarios {
@@ -19,6 +19,6 @@ struct RequestCause {
 std::vector<RequestCause> request_causes(const RequestLosses& losses);
 
 std::string request_causes_said(const std::vector<RequestCause>& causes, std::size_t most);  // "cut links 94 %, operator errors 5 %"
-analysis::Sheet request_causes_sheet(const RequestLosses& losses);                           // For programs.
+analysis::Table request_causes_sheet(const RequestLosses& losses);                           // For programs.
 
 }  // namespace nines::scenarios

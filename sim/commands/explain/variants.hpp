@@ -59,9 +59,6 @@ class Variants {
 // The share of the commands that fail without a quorum, on their way, or with full disks. It needs no sampled elections.
 double calculated_failures(const Evaluation& design, std::size_t cluster);
 
-// See the functions of the same names that take a scenario.
-std::vector<Improvement> improvements_of(Variants& variants, std::size_t cluster, const Catalogs& catalogs);
 std::optional<Protection> protection_of(const Variants& variants, std::size_t cluster);
-std::vector<Departure> departures_of(Variants& variants);
 
 }  // namespace nines::scenarios

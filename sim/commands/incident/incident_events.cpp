@@ -23,8 +23,8 @@ std::string change_words(const workload::Change& change) {
 
 }  // namespace
 
-analysis::Sheet change_sheet(const Played& played, const std::string& method) {
-  analysis::Sheet sheet{.key = "changes",
+analysis::Table change_sheet(const Played& played, const std::string& method) {
+  analysis::Table sheet{.key = "changes",
                         .title = "What happened to the cluster",
                         .method = method + replica_words(played).of_elections,
                         .columns = {{"at", "at", "s"}, {"what", "what", ""}, {"broker", "broker", ""}, {"to", "", ""}, {"partition", "partition", ""}},
@@ -48,8 +48,8 @@ analysis::Sheet change_sheet(const Played& played, const std::string& method) {
   return sheet;
 }
 
-analysis::Sheet capability_sheet(const Played& played, const std::string& method) {
-  analysis::Sheet sheet{.key = "capabilities",
+analysis::Table capability_sheet(const Played& played, const std::string& method) {
+  analysis::Table sheet{.key = "capabilities",
                         .title = "What users could not do",
                         .method = method + "; a capability counts as lost if it is unavailable on any partition",
                         .columns = {{"capability", "capability", ""}, {"from", "first lost at", "s"}, {"length", "in total", "s"}},

@@ -8,7 +8,7 @@
 namespace nines::scenarios {
 
 // `method` says how the history was simulated.
-analysis::Sheet change_sheet(const Played& played, const std::string& method);
-analysis::Sheet capability_sheet(const Played& played, const std::string& method);
+analysis::Table change_sheet(const Played& played, const std::string& method);
+analysis::Table capability_sheet(const Played& played, const std::string& method);
 
 }  // namespace nines::scenarios

@@ -306,9 +306,9 @@ std::vector<std::string> member_step_lines(const Played& played) {
   return lines;
 }
 
-analysis::Sheet members_sheet(const Played& played, const std::string& method) {
+analysis::Table members_sheet(const Played& played, const std::string& method) {
   const bool is_raft = !played.world.clusters[played.incident.cluster].in_sync;
-  analysis::Sheet sheet{.key = "members",
+  analysis::Table sheet{.key = "members",
                         .title = is_raft ? "Voting members" : "In-sync replicas",
                         .method = method,
                         .columns = {{"at", "from", "s"},
@@ -328,8 +328,8 @@ analysis::Sheet members_sheet(const Played& played, const std::string& method) {
   return sheet;
 }
 
-analysis::Sheet member_steps_sheet(const Played& played, const std::string& method) {
-  analysis::Sheet sheet{.key = "member_steps",
+analysis::Table member_steps_sheet(const Played& played, const std::string& method) {
+  analysis::Table sheet{.key = "member_steps",
                         .title = "Membership changes that operators request",
                         .method = method,
                         .columns = {{"at", "at", "s"}, {"do", "step", ""}, {"broker", "broker", "1"}, {"refused", "reason for refusal", ""}},

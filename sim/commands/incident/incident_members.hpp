@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/incident/incident.hpp"
 
 namespace nines::scenarios {
@@ -40,8 +40,8 @@ std::optional<std::string> empty_start_words(const Played& played);
 // One sentence for each step of the script, up to a few.
 std::vector<std::string> member_step_lines(const Played& played);
 
-analysis::Sheet members_sheet(const Played& played, const std::string& method);
-analysis::Sheet member_steps_sheet(const Played& played, const std::string& method);
+analysis::Table members_sheet(const Played& played, const std::string& method);
+analysis::Table member_steps_sheet(const Played& played, const std::string& method);
 
 std::uint64_t lost_acknowledged(const Played& played);  // Entries of the log.
 // Partitions without a disk notice their loss only when a broker is back, which may be after the end.

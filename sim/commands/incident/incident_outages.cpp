@@ -295,8 +295,8 @@ std::string other_causes(const Played& played, const std::vector<OutageStatement
   return words;
 }
 
-analysis::Sheet outage_sheet(const Played& played, const std::string& method) {
-  analysis::Sheet sheet{.key = "outages",
+analysis::Table outage_sheet(const Played& played, const std::string& method) {
+  analysis::Table sheet{.key = "outages",
                         .title = "When a partition accepted no writes",
                         .method = method + "; longest first",
                         .columns = {{"partition", "partition", "1"}, {"from", "from", "s"}, {"length", "length", "s"}, {"cause", "cause", ""}},
@@ -312,7 +312,7 @@ analysis::Sheet outage_sheet(const Played& played, const std::string& method) {
   return sheet;
 }
 
-analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, const std::string& method) {
+analysis::Table requests_sheet(const Played& played, const Cluster& cluster, const std::string& method) {
   const workload::Counts& total = played.timeline.total;
   const std::vector<workload::Interval>& intervals = played.timeline.intervals;
   const auto ended = static_cast<double>(total.offered) - static_cast<double>(played.timeline.in_flight);
@@ -323,7 +323,7 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
     for (const PartitionOutage& outage : partition_outages(played))
       if (outage.phase != world::Phase::pause) failed += of_one_partition * passing_in(outage, intervals, failures);
   }
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "requests",
       .title = "Requests, as 'nines run' counts them",
       .method = method + "; first attempts only; job completions missed by stopped partitions are calculated",
@@ -341,8 +341,8 @@ analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, con
   return sheet;
 }
 
-analysis::Sheet failure_sheet(const Played& played, const std::string& method) {
-  analysis::Sheet sheet{.key = "failures",
+analysis::Table failure_sheet(const Played& played, const std::string& method) {
+  analysis::Table sheet{.key = "failures",
                         .title = "When commands failed",
                         .method = method + "; rejections, errors and timeouts, counted at the time the command was sent",
                         .columns = {{"from", "from", "s"},

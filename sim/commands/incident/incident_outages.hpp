@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/incident/incident.hpp"
 
 namespace nines::scenarios {
@@ -48,8 +48,8 @@ std::vector<OutageStatement> failure_statements(const Played& played, const Clus
 std::string other_causes(const Played& played, const std::vector<OutageStatement>& said);
 
 // `method` says how the history was simulated.
-analysis::Sheet outage_sheet(const Played& played, const std::string& method);
-analysis::Sheet requests_sheet(const Played& played, const Cluster& cluster, const std::string& method);  // As requests.succeeded.
-analysis::Sheet failure_sheet(const Played& played, const std::string& method);
+analysis::Table outage_sheet(const Played& played, const std::string& method);
+analysis::Table requests_sheet(const Played& played, const Cluster& cluster, const std::string& method);  // As requests.succeeded.
+analysis::Table failure_sheet(const Played& played, const std::string& method);
 
 }  // namespace nines::scenarios

@@ -51,8 +51,8 @@ std::string first_faults(const Played& played) {
   return words.empty() ? "none" : words;
 }
 
-analysis::AnswerTable pair_table(const DesignPair& pair, const std::array<IncidentResult, 2>& results) {
-  analysis::AnswerTable table{.headings = {{""}, {analysis::plain(pair[0].name)}, {analysis::plain(pair[1].name)}}};
+analysis::Table pair_table(const DesignPair& pair, const std::array<IncidentResult, 2>& results) {
+  analysis::Table table = analysis::answer_table({"", analysis::plain(pair[0].name), analysis::plain(pair[1].name)});
   const auto add = [&](const std::string& title, const auto& cell) {
     table.rows.push_back({title, in_own_words(cell(pair[0], results[0]), pair[0]), in_own_words(cell(pair[1], results[1]), pair[1])});
   };
@@ -68,9 +68,9 @@ analysis::AnswerTable pair_table(const DesignPair& pair, const std::array<Incide
   return table;
 }
 
-analysis::Sheet pair_sheet(const DesignPair& pair, const std::array<IncidentResult, 2>& results) {
+analysis::Table pair_sheet(const DesignPair& pair, const std::array<IncidentResult, 2>& results) {
   constexpr std::array outcomes{"recovers", "slowly", "stays_down", "unknown"};
-  analysis::Sheet sheet{.key = "designs",
+  analysis::Table sheet{.key = "designs",
                         .title = "",
                         .method = "one simulation run per design",
                         .columns = {{"design", "", ""},
@@ -122,7 +122,7 @@ analysis::Book pair_book(const DesignPair& pair) {
   analysis::Book book;
   book.title = pair[0].name + " and " + pair[1].name + " under the same fault, each simulated for " +
                analysis::exact_time_said(seconds(pair[0].played.incident.length));
-  book.answer.sentences = pair_notes(pair);
+  for (const std::string& note : pair_notes(pair)) book.answer.sentences.emplace_back(note);
   for (const PairedDesign& design : pair) {
     const analysis::ShortAnswer own = answer_of(design.played, design.scenario);
     const std::string name = analysis::plain(design.name) + ": ";

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/incident/incident.hpp"
 
 namespace nines::scenarios {

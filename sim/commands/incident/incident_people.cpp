@@ -124,10 +124,10 @@ std::vector<std::string> people_lines(const Played& played) {
   return lines;
 }
 
-std::optional<analysis::Sheet> steps_sheet(const Played& played) {
+std::optional<analysis::Table> steps_sheet(const Played& played) {
   const std::vector<Step> steps = steps_of(played);
   if (steps.empty()) return std::nullopt;
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "people",
       .title = played.platform_steps.empty() ? "What operators do" : "What operators and the platform do",
       .method = "one simulation run, seed " + std::to_string(played.seed) + "; the duration of each step follows its distribution under 'operations'",

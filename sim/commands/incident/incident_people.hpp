@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/incident/incident.hpp"
 
 namespace nines::scenarios {
@@ -15,7 +15,7 @@ namespace nines::scenarios {
 std::vector<std::string> people_lines(const Played& played);
 
 // One row for each step that was completed before the end, in order of time. Nothing if the incident needed no manual step.
-std::optional<analysis::Sheet> steps_sheet(const Played& played);
+std::optional<analysis::Table> steps_sheet(const Played& played);
 // Those of people_lines() that are about rolling updates, replaced nodes and the last replica. The short answer has them too.
 std::vector<std::string> procedure_lines(const Played& played);
 

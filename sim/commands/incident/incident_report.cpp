@@ -129,8 +129,8 @@ std::string busiest_line(const Played& played) {
   return "The busiest resource overall is " + name(*busiest, played.deployment) + ", at " + fixed(100 * busiest->utilisation, 1) + " % utilisation.";
 }
 
-analysis::Sheet outcome_sheet(const Played& played) {
-  analysis::Sheet sheet{.key = "outcome",
+analysis::Table outcome_sheet(const Played& played) {
+  analysis::Table sheet{.key = "outcome",
                         .title = "Outcome of the commands",
                         .method = method_of(played) + "; latency of completed commands, from request to response",
                         .columns = {{"flow_control", "flow control", ""},
@@ -190,9 +190,9 @@ analysis::Sheet outcome_sheet(const Played& played) {
   return sheet;
 }
 
-analysis::Sheet phase_sheet(const Played& played) {
+analysis::Table phase_sheet(const Played& played) {
   const bool exports = played.deployment.service.exported > 0;
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "phases",
       .title = "Phases",
       .method = method_of(played) + "; 'failed' and 'timed out' count commands; latencies are for commands that completed in the phase",
@@ -235,8 +235,8 @@ analysis::Sheet phase_sheet(const Played& played) {
   return sheet;
 }
 
-analysis::Sheet station_sheet(const Played& played) {
-  analysis::Sheet sheet{.key = "stations",
+analysis::Table station_sheet(const Played& played) {
+  analysis::Table sheet{.key = "stations",
                         .title = "Where commands wait, the busiest first",
                         .method = method_of(played) + "; averaged over the whole incident, including the time when brokers were down",
                         .columns = {{"station", "station", ""},
@@ -299,8 +299,8 @@ std::vector<TimelineColumn> timeline_columns(std::size_t partitions) {
 }
 bool is_absent(const TimelineColumn& column, const Interval& interval) { return column.key.starts_with("latency") && interval.latency.count == 0; }
 
-analysis::Sheet timeline_sheet(const Played& played) {
-  analysis::Sheet sheet{
+analysis::Table timeline_sheet(const Played& played) {
+  analysis::Table sheet{
       .key = "timeline",
       .title = "Timeline",
       .method = method_of(played) + "; commands in flight, unexported records and leaders at the end of each interval; -1 means no leader",
@@ -339,9 +339,9 @@ std::vector<LawRow> law_of(const Played& played) {
   return rows;
 }
 
-analysis::Sheet law_sheet(const Played& played) {
+analysis::Table law_sheet(const Played& played) {
   const bool even = played.incident.load.routing == workload::Routing::even;
-  analysis::Sheet sheet{.key = "law",
+  analysis::Table sheet{.key = "law",
                         .title = "Sustainable throughput, from bottleneck analysis",
                         .method = std::string("computed for the state at the end of each phase; ") +
                                   (even ? "all partitions get the same load, so the busiest one sets the limit" : "load that one partition cannot handle goes to another"),
@@ -409,7 +409,7 @@ analysis::Book book_of(const Played& played, const Scenario& scenario, Readers r
   book.answer = answer_of(played, scenario);
   book.picture = picture_of(played);
   book.sheets = {phase_sheet(played), outcome_sheet(played), station_sheet(played), law_sheet(played), change_sheet(played, method_of(played))};
-  for (const analysis::Sheet& sheet : {outage_sheet(played, method_of(played)), failure_sheet(played, method_of(played)),
+  for (const analysis::Table& sheet : {outage_sheet(played, method_of(played)), failure_sheet(played, method_of(played)),
                                        requests_sheet(played, scenario.clusters[played.incident.cluster], method_of(played))})
     if (!sheet.rows.empty() || readers == Readers::programs) book.sheets.push_back(sheet);
   if (!played.lost_capabilities.empty()) book.sheets.push_back(capability_sheet(played, method_of(played)));

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/incident/incident.hpp"
 
 namespace nines::scenarios {

@@ -15,7 +15,6 @@ namespace nines::scenarios {
 namespace {
 
 using analysis::AnswerLine;
-using analysis::AnswerTable;
 
 // In the order of the enumerations.
 constexpr std::array<std::string_view, 4> mark_words{"", "good", "bad", "open"};
@@ -27,21 +26,14 @@ Enum value_named(const std::array<std::string_view, size>& words, const std::str
   return static_cast<Enum>(found == words.end() ? 0 : found - words.begin());
 }
 
-nlohmann::ordered_json answer_table_json(const AnswerTable& table) {
-  auto headings = nlohmann::ordered_json::array();
-  for (const AnswerTable::Heading& heading : table.headings)
-    headings.push_back({{"title", heading.title}, {"unit", heading.unit}, {"align", heading.align == AnswerTable::Align::right ? "right" : "left"}});
-  return {{"headings", std::move(headings)}, {"rows", table.rows}, {"keys", table.keys}, {"notes", table.notes}};
-}
-
-AnswerTable answer_table_from(const nlohmann::json& stored) {
-  AnswerTable table;
-  for (const nlohmann::json& heading : stored.at("headings"))
-    table.headings.push_back({.title = heading.at("title").get<std::string>(),
-                              .unit = heading.value("unit", ""),
-                              .align = heading.value("align", "") == "right" ? AnswerTable::Align::right : AnswerTable::Align::left});
-  stored.at("rows").get_to(table.rows);
-  for (std::vector<std::string>& row : table.rows) row.resize(table.headings.size());  // The file may have been edited.
+analysis::Table answer_table_from(const nlohmann::json& stored) {
+  analysis::Table table = analysis::answer_table();
+  for (const nlohmann::json& heading : stored.at("headings")) {
+    analysis::Column& column = table.columns.emplace_back(analysis::figure_column(heading.at("title").get<std::string>(), heading.value("unit", "")));
+    if (heading.value("align", "") != "right") column.content = analysis::Column::Content::usual;
+  }
+  for (const auto& texts : stored.at("rows").get<std::vector<std::vector<std::string>>>())
+    table.rows.emplace_back(texts.begin(), texts.end()).resize(table.columns.size());  // The file may have been edited.
   table.keys = stored.value("keys", table.keys);
   table.notes = stored.value("notes", table.notes);
   return table;
@@ -60,8 +52,8 @@ std::string answer_json(const analysis::ShortAnswer& answer) {
                                    {"alarms", answer.alarms},
                                    {"sentences", answer.sentences},
                                    {"lines", std::move(lines)},
-                                   {"table", answer_table_json(answer.table)},
-                                   {"losses", answer_table_json(answer.losses)},
+                                   {"table", nlohmann::ordered_json::parse(answer_table_json(answer.table))},
+                                   {"losses", nlohmann::ordered_json::parse(answer_table_json(answer.losses))},
                                    {"board", answer.board ? nlohmann::ordered_json::parse(json(*answer.board)) : nlohmann::ordered_json()}};
   return all.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
@@ -70,8 +62,8 @@ analysis::ShortAnswer answer_from(const std::string& json) {
   const auto parts = nlohmann::json::parse(json);
   analysis::ShortAnswer answer;
   answer.title = parts.value("title", "");
-  parts.at("alarms").get_to(answer.alarms);
-  parts.at("sentences").get_to(answer.sentences);
+  for (const nlohmann::json& alarm : parts.at("alarms")) answer.alarms.emplace_back(alarm.get<std::string>());
+  for (const nlohmann::json& sentence : parts.at("sentences")) answer.sentences.emplace_back(sentence.get<std::string>());
   for (const nlohmann::json& line : parts.at("lines"))
     answer.lines.push_back({.figure = line.at("figure").get<std::string>(),
                             .words = line.at("words").get<std::string>(),

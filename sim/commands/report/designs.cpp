@@ -29,7 +29,7 @@ analysis::ShortAnswer compared_answer(const nlohmann::json& result) {
   if (const auto parts = result.find("answer_parts"); parts != result.end())
     answer = answer_from(parts->dump());
   else  // Earlier releases store only sentences.
-    result.at("answer").get_to(answer.sentences);
+    for (const nlohmann::json& sentence : result.at("answer")) answer.sentences.emplace_back(sentence.get<std::string>());
   result.at("title").get_to(answer.title);
   answer.board = stored_board(result.value("board", nlohmann::json()).dump());
   return answer;
@@ -137,7 +137,7 @@ Designs compared_designs(const std::vector<Side>& sides, analysis::ShortAnswer a
   const Decision decision = sides.empty() ? Decision{} : decide(sides);
   std::vector<analysis::ProductWords> products;
   for (const Side& side : sides) {
-    designs.all.push_back({.values = {side.name}, .metrics = decision.of(side).metrics, .alarms = side.alarms});
+    designs.all.push_back({decision.of(side), {side.name}});
     designs.all.back().expectations = sweep_verdict(decision.of(side).requirements);
     if (side.scenario == nullptr) continue;
     designs.all.back().limits = limits_of(*side.scenario);
@@ -153,12 +153,9 @@ Designs designs_of(const std::vector<Findings>& answers) {
   std::vector<Side> sides;
   for (const Findings& found : answers) {
     const std::string& name = found.report.provenance.scenario;
-    sides.push_back({.name = name,
-                     .operand = name,
-                     .metrics = found.report.metrics,
-                     .scenario = found.scenario,
-                     .alarms = found.report.raised,
-                     .source = found.source.get()});
+    Side& side = sides.emplace_back(Side{{name, found.report.metrics, found.report.alarms}, name});
+    side.scenario = found.scenario;
+    side.source = found.source.get();
   }
   return compared_designs(sides, comparison(sides).answer);
 }

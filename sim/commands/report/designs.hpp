@@ -31,14 +31,12 @@ struct DesignLimit {
   bool operator==(const DesignLimit&) const = default;
 };
 
-struct DesignRow {
-  std::vector<std::string> values;  // One for each axis, or the name of the scenario.
-  analysis::Metrics metrics;
+struct DesignRow : analysis::DesignFigures {
+  std::vector<std::string> values{};  // One for each axis, or the name of the scenario.
   analysis::SweepVerdict expectations = analysis::SweepVerdict::none;
   std::uint64_t point = 0, replications = 0;  // Of a sweep. 0 replications: the design was solved.
   bool is_beaten = false;                     // It is not on the frontier: see analysis/choose/pareto.hpp.
-  std::vector<analysis::Alarm> alarms{};
-  std::vector<std::size_t> coordinates{};  // For each of Designs::dimensions, the index of its value.
+  std::vector<std::size_t> coordinates{};     // For each of Designs::dimensions, the index of its value.
   std::vector<DesignLimit> limits{};
   bool is_best = false;          // In a sweep with conditions: the best design that meets every expectation under the conditions of this row.
   bool is_on_shortlist = false;  // It is not ruled out, and no other design beats its scorecard.

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "analysis/report/report.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
 #include "sim/commands/explain/explain.hpp"
@@ -22,7 +22,7 @@ struct Findings {
   const Scenario* scenario = nullptr;  // Null if only the metrics are known. Then all members below are empty.
   world::Options world;
   analysis::Book causes;
-  std::vector<analysis::Sheet> bill;       // Empty if the scenario has no prices.
+  std::vector<analysis::Table> bill;       // Empty if the scenario has no prices.
   std::vector<std::string> not_billed;     // "people", "licences"
   std::optional<Played> incident;          // Absent if there is no load, or too much of it for a short simulation.
   std::vector<std::string> commands;       // They repeat the answer.

@@ -42,7 +42,7 @@ constexpr std::size_t most_bars = 120;                             // Of an inci
 Json number(double value) { return std::isfinite(value) ? Json(value) : Json(nullptr); }
 
 // The tables of a book by their keys.
-Json tables_json(std::vector<analysis::Sheet> sheets) {
+Json tables_json(std::vector<analysis::Table> sheets) {
   analysis::Book book;
   book.sheets = std::move(sheets);
   Json all = Json::parse(analysis::json(book));

@@ -55,16 +55,16 @@ PaperColumn paper_column(const PaperOption& option, const analysis::PlaceWords& 
   return column;
 }
 
-Paper::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
-  if (!option.departure.empty()) return {"meets your requirements", option.departure};
+analysis::Cell verdict_cell(const PaperOption& option, const analysis::Score& score) {
+  if (!option.departure.empty()) return analysis::cell_with_note("meets your requirements", option.departure);
   const double slow_s = option.verdict.scope.clients_take_s;
   std::string caveat = analysis::requests_caveat(option.verdict);
   if (caveat.empty() && slow_s > 0) caveat = "some clients need " + analysis::time_said(slow_s);
-  if (option.verdict.is_met() && option.objection.empty()) return {score.text + (caveat.empty() ? "" : ", but " + caveat), option.standing};
+  if (option.verdict.is_met() && option.objection.empty())
+    return analysis::cell_with_note(score.text + (caveat.empty() ? "" : ", but " + caveat), option.standing);
   const bool is_bad = option.verdict.kind != analysis::DesignVerdict::Kind::undecided;
-  const Wording of_verdict = analysis::verdict_wording(option.verdict);
-  const Wording reason = option.objection.empty() ? of_verdict : wording_of(option.objection, of_verdict);
-  return {option.verdict.is_met() ? "has a warning" : score.text, reason.fact, is_bad, is_bad};
+  const Wording reason = option.objection.empty() ? analysis::verdict_wording(option.verdict) : option.objection;
+  return analysis::cell_with_note(option.verdict.is_met() ? "has a warning" : score.text, reason.fact, is_bad, is_bad);
 }
 
 // "9 machines with Kubernetes"
@@ -75,7 +75,7 @@ std::string machines_said(const Scenario& scenario) {
   return analysis::number_of(count, "machine", "machines") + " (" + platform_of(scenario) + ')';
 }
 
-Paper::Cell manual_work_cell(const PaperColumn& column) {
+analysis::Cell manual_work_cell(const PaperColumn& column) {
   return {column.world ? manual_work_said(*column.option->scenario, column.option->cluster) : ""};
 }
 
@@ -86,17 +86,17 @@ std::string storage_in(const PaperColumn& column) {
   return !cluster.secondary_storage ? "" : cluster.storage.is_relational ? "a relational database" : "Elasticsearch or OpenSearch";
 }
 
-Paper::Cell design_cell(const PaperColumn& column) {
+analysis::Cell design_cell(const PaperColumn& column) {
   if (!column.world) return {};
   const analysis::Subject::Cluster& cluster = column.figures.cluster;
   const std::string where =
       cluster.regions.size() == 1 ? fmt::format("{} {}{} of ", cluster.zones, column.figures.places.zone, cluster.zones > 1 ? "s" : "") : "";
-  return {cluster.words.brokers(cluster.brokers) + " in " + where + analysis::listed(cluster.regions) + analysis::scope_said({&cluster.words, 1}),
-          (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::groups_said(cluster) + "; " +
-              machines_said(*column.option->scenario)};
+  return analysis::cell_with_note(
+      cluster.words.brokers(cluster.brokers) + " in " + where + analysis::listed(cluster.regions) + analysis::scope_said({&cluster.words, 1}),
+      (column.option->prefix.empty() ? "" : "cluster " + cluster.name + ": ") + analysis::groups_said(cluster) + "; " + machines_said(*column.option->scenario));
 }
 
-Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
+analysis::Cell score_cell(const PaperColumn& column, std::size_t row) {
   const analysis::Score& score = column.card[row];
   const bool is_bad = score.mark == analysis::AnswerLine::Mark::bad && !column.option->verdict.is_met();
   if (score.row->is_verdict()) return verdict_cell(*column.option, score);
@@ -105,37 +105,38 @@ Paper::Cell score_cell(const PaperColumn& column, std::size_t row) {
     // A cell has room either for the cause or for the job workers.
     const std::string cause = loss.cause.empty() ? "" : " (" + loss.cause + ')';
     const std::string more = workers_said(loss).empty() ? cause : "; jobs wait " + analysis::time_said(loss.worker_wait_s);
-    return {failing_said(loss) + more, data_lost_in(loss), is_bad, score.loses_too_much};
+    return analysis::cell_with_note(failing_said(loss) + more, data_lost_in(loss), is_bad, score.loses_too_much);
   }
   if (score.row->metric == analysis::named::cost_month && score.value)
-    return {score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad};
+    return analysis::cell_with_note(score.text, year_said(*score.value, score.unit.substr(0, score.unit.find('/'))), is_bad);
   // The first page has one figure for each question. The last one has the range.
   if (const auto minutes = column.figures.value(analysis::named::downtime); minutes && score.row->metric == analysis::named::uptime_all)
-    return {score.text, analysis::time_said(60 * *minutes) + " of downtime in an average year", is_bad};
+    return analysis::cell_with_note(score.text, analysis::time_said(60 * *minutes) + " of downtime in an average year", is_bad);
   analysis::Score without_hint = score;
-  without_hint.words = wording_of(score.words, score.wording).fact;
-  return {score.text, without_hint.note(), is_bad};
+  without_hint.words = score.words.fact;
+  return analysis::cell_with_note(score.text, without_hint.note(), is_bad);
 }
 
-Paper::Cell yearly_total_cell(const PaperColumn& column) {
+analysis::Cell yearly_total_cell(const PaperColumn& column) {
   const analysis::Metrics& metrics = column.option->metrics;
   const analysis::Metric* failures = find(metrics, analysis::named::cost_failures_year);
   if (failures == nullptr) return {};
-  return {analysis::total_text(metrics), "failed requests " + figure_text(*failures), column.option->verdict.misses(analysis::named::cost_total_year)};
+  return analysis::cell_with_note(analysis::total_text(metrics), "failed requests " + figure_text(*failures),
+                                  column.option->verdict.misses(analysis::named::cost_total_year));
 }
 
 // The scorecards, with a row that describes the designs, and those for totals and log-ins if a design has them.
 void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::PlaceWords& places, Paper& paper) {
-  const auto row_of = [&](std::string label, const std::function<Paper::Cell(const PaperColumn&)>& cell_of) {
-    Paper::Row row{std::move(label), {}};
-    for (const PaperColumn& column : columns) row.cells.push_back(cell_of(column));
+  const auto row_of = [&](const std::string& label, const std::function<analysis::Cell(const PaperColumn&)>& cell_of) {
+    analysis::TableRow row{label};
+    for (const PaperColumn& column : columns) row.push_back(cell_of(column));
     return row;
   };
-  const auto add = [&](Paper::Row row, std::vector<Paper::Row>& rows) {
-    if (!std::ranges::all_of(row.cells, [](const Paper::Cell& cell) { return cell.text.empty(); })) rows.push_back(std::move(row));
+  const auto add = [&](analysis::TableRow row, std::vector<analysis::TableRow>& rows) {
+    if (!std::all_of(row.begin() + 1, row.end(), [](const analysis::Cell& cell) { return cell.text.empty(); })) rows.push_back(std::move(row));
   };
   const auto design_with_storage = [&](const PaperColumn& column) {
-    Paper::Cell cell = design_cell(column);
+    analysis::Cell cell = design_cell(column);
     const std::string storage = storage_in(column);
     if (!storage.empty() && storage != storage_in(columns.front())) cell.note += "; with " + storage;
     return cell;
@@ -143,7 +144,7 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
   std::set<std::string_view> keys;
   std::vector<analysis::NamedScorecard> cards;
   cards.reserve(columns.size());
-  for (const PaperColumn& column : columns) cards.push_back({column.option->title, column.card});
+  for (const PaperColumn& column : columns) cards.push_back({column.option->name, column.card});
   for (const analysis::JoinedRows& joined : analysis::joined_rows(cards)) {
     const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
     const bool is_cost = row.metric == analysis::named::cost_month;
@@ -155,7 +156,7 @@ void put_scorecards(const std::vector<PaperColumn>& columns, const analysis::Pla
   }
   add(row_of("Operators must", manual_work_cell), paper.figures);
   paper.losses_title = "Failed requests and data loss";
-  const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : Paper::Cell{}; };
+  const auto log_ins = [](const PaperColumn& column) { return column.world ? log_in_cell(*column.world, column.option->cluster) : analysis::Cell{}; };
   const bool has_zones = keys.contains("zone") || !keys.contains("region");
   add(row_of(fmt::format("Logins when a {} fails", has_zones ? places.zone : places.region), log_ins), paper.losses);
 }
@@ -221,7 +222,7 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
       source += fmt::format(". {:.0f} % of the downtime rests on rates or durations that are assumed, not measured", 100 * share);
     lines.push_back({"Failure rates", std::move(source)});
   }
-  if (first.figures.value(analysis::named::uptime_all)) lines.push_back({"Availability", analysis::availability_line(first.figures).parts().fact});
+  if (first.figures.value(analysis::named::uptime_all)) lines.push_back({"Availability", analysis::availability_line(first.figures).words.fact});
   if (find(first.option->metrics, analysis::named::cost_total_year) != nullptr)
     lines.push_back({analysis::total_title,
                      "an hour in which a third of the requests fail counts as 20 min. The cost of data loss and overload is not included."});
@@ -229,7 +230,7 @@ std::vector<Paper::Line> assumption_lines(const PaperColumn& first) {
     lines.push_back({"Downtime from", causes.words});
   for (const auto line_of : {analysis::retention_line, analysis::standby_line, analysis::in_sync_line, analysis::power_loss_line,
                              analysis::unsealing_line, analysis::evidence_line, analysis::extrapolation_line})
-    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty()) lines.push_back({line.figure, line.parts().fact});
+    if (const analysis::AnswerLine line = line_of(first.figures); !line.words.empty()) lines.push_back({line.figure, line.words.fact});
   lines.push_back(
       {"Method",
        first.figures.cluster.words.say(
@@ -268,8 +269,8 @@ void use_own_places(Paper& paper) {
   for (auto* texts : {&paper.sentences, &paper.alarms, &paper.notes}) std::ranges::for_each(*texts, reword);
   for (auto* lines : {&paper.requirements, &paper.sizes, &paper.assumptions, &paper.ways_out, &paper.answers})
     for (Paper::Line& line : *lines) reword(line.words);
-  for (Paper::Row& row : paper.figures)
-    for (Paper::Cell& cell : row.cells) reword(cell.note);
+  for (analysis::TableRow& row : paper.figures)
+    for (analysis::Cell& cell : row) reword(cell.note);
 }
 
 Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole) {
@@ -281,10 +282,10 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
   std::vector<std::string> others;
   for (const PaperOption& option : options) {
     if (columns.size() == most_paper_options) {
-      others.push_back(option.title);
+      others.push_back(option.name);
       continue;
     }
-    paper.options.push_back(option.title);
+    paper.options.push_back(option.name);
     columns.push_back(paper_column(option, places));
   }
   put_scorecards(columns, places, paper);
@@ -293,7 +294,7 @@ Paper paper_of(const std::vector<PaperOption>& options, const PaperOption& whole
     if (column.figures.cluster.has_lone_optimize && column.option->verdict.is_met())
       paper.notes.push_back(
           fmt::format("{}: Optimize runs in one {}. If it is lost, Optimize must be restored from a backup, which takes longer than the times above.",
-                      column.option->title, places.region));
+                      column.option->name, places.region));
   if (const auto& retention = columns.front().figures.cluster.disasters.retention; retention && retention->is_enough)
     paper.notes.emplace_back("The data loss after a deletion includes all work done until operators notice the deletion.");
   if (!others.empty()) paper.notes.push_back("Also considered, but not shown in the tables: " + analysis::listed(others) + '.');

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/detail/verdict.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/document.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/compare/side.hpp"
 #include "sim/commands/report/picture.hpp"
 
@@ -19,15 +19,6 @@ struct Advice;
 struct Paper {
   struct Line {
     std::string label, words;
-  };
-  struct Cell {
-    std::string text, note{};
-    bool is_bad = false, is_note_bad = false;  // Whether that part misses a requirement.
-    bool operator==(const Cell&) const = default;
-  };
-  struct Row {
-    std::string label;
-    std::vector<Cell> cells;  // One for each option.
   };
   struct Bill {
     std::string currency{};
@@ -41,8 +32,8 @@ struct Paper {
   std::string subject{}, headline{};
   std::vector<std::string> sentences{}, alarms{};
   std::vector<Line> requirements{};
-  std::vector<std::string> options{};  // The titles of the columns. The best option comes first.
-  std::vector<Row> figures{}, losses{};
+  std::vector<std::string> options{};                   // The titles of the columns. The best option comes first.
+  std::vector<analysis::TableRow> figures{}, losses{};  // Each has its label, and then one cell for each option.
   std::vector<std::string> notes{};
 
   // The second page describes the first option.
@@ -56,7 +47,7 @@ struct Paper {
   std::string title{}, author{};  // The user's own.
   std::string losses_title = "Mean time to recover, and data lost";  // That of papers which earlier releases stored.
   std::vector<Line> answers{};                                       // On the first page: what the first option costs, survives and can promise.
-  std::vector<Row> differences{};  // In papers that earlier releases stored, the first page has these rows in place of the board.
+  std::vector<analysis::TableRow> differences{};  // In papers that earlier releases stored, the first page has these rows in place of the board.
   std::shared_ptr<const analysis::board::Board> board{};  // On the first page, without its headline. The third has `figures` and `losses`.
 };
 
@@ -64,18 +55,15 @@ struct Paper {
 void use_own_places(Paper& paper);
 
 // A design whose figures are known. Making a paper of it neither solves nor simulates anything.
-struct PaperOption {
-  std::string title;
-  analysis::Metrics metrics;
+struct PaperOption : analysis::DesignFigures {
   const Scenario* scenario = nullptr;  // Null if only the metrics are known.
   std::size_t cluster = 0;             // The one that the paper describes.
   std::string prefix{};                // Of that cluster's metrics.
   std::string standing{};              // Only of the first option: "Recommended".
-  analysis::DesignVerdict verdict{};
-  std::string objection{};            // If the verdict's own words do not say why it is ruled out.
-  std::string break_even{}, lever{};  // Only of the first option. They may be empty.
-  std::optional<double> promise{};    // The service level that the user wants.
-  std::string departure{};            // How it departs from the recommended layout, if that is all that speaks against it.
+  Wording objection{};                 // If the verdict's own words do not say why it is ruled out.
+  std::string break_even{}, lever{};   // Only of the first option. They may be empty.
+  std::optional<double> promise{};     // The service level that the user wants.
+  std::string departure{};             // How it departs from the recommended layout, if that is all that speaks against it.
 };
 
 inline constexpr std::size_t most_paper_options = 5;  // More columns do not fit on A4.
@@ -94,8 +82,8 @@ std::string year_said(double month, const std::string& currency);  // "25,320 US
 
 std::shared_ptr<const Paper> signed_paper(Paper paper, const std::string& title, const std::string& author);
 
-std::string markdown(const Paper& paper);
-std::string markdown_after_paper(const std::string& paper, analysis::Book book);  // Both, with the board only once.
+analysis::Document document_of(const Paper& paper);
+analysis::Document document_of(const Paper& paper, analysis::Book book);  // Both, with the board only once.
 
 // `answer` is what the command prints. The advice must have alternatives.
 Paper advice_paper(const Advice& advice, const analysis::ShortAnswer& answer);

@@ -39,9 +39,12 @@ namespace nines::scenarios {
 namespace {
 
 PaperOption option_without_figures(const std::string& title, const Candidate& candidate, const Needs& needs) {
-  const std::size_t cluster = needs.start ? needs.start->index : 0;
-  return {
-      .title = title, .metrics = {}, .scenario = &candidate.evaluation->scenario(), .cluster = cluster, .prefix = metric_prefix(candidate.evaluation->world(), cluster)};
+  PaperOption option;
+  option.name = title;
+  option.scenario = &candidate.evaluation->scenario();
+  option.cluster = needs.start ? needs.start->index : 0;
+  option.prefix = metric_prefix(candidate.evaluation->world(), option.cluster);
+  return option;
 }
 
 PaperOption alternative_option(const Alternative& alternative, const Needs& needs) {
@@ -100,7 +103,7 @@ std::vector<Picture::Trip> given_trips(const Premises& premises) {
 std::vector<Paper::Line> required_lines(const Needs& sized_for, const Load& load) {
   const Needs needs = as_stated(sized_for);
   std::vector<Paper::Line> lines;
-  for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, wording_of(line.words, line.wording).fact});
+  for (const Reason& line : business_lines(needs)) lines.push_back({line.subject, line.words.fact});
   if (lines.empty() || lines.front().label != "Load") lines.insert(lines.begin(), {"Load", load_said(needs)});
   lines.front().words += ". " + must_sustain_said(sized_for) + (load.is_task_assumed ? ". Each process is assumed to have one task" : "");
   if (needs.growth) lines.push_back({"Growth", fmt::format("{:g} % per year. The machines and the prices are those of year 1", 100 * *needs.growth)});
@@ -154,11 +157,11 @@ std::vector<std::string> further_requirements(const Advice& advice, const std::v
 // The table says which requirements are missed.
 std::vector<std::string> paper_alarms(const Advice& advice) {
   std::vector<std::string> all;
-  const auto add_facts = [&](const std::vector<std::string>& sentences) {
-    for (const std::string& sentence : sentences) all.push_back(wording_of(sentence, advice.wordings).fact);
+  const auto add_facts = [&](const std::vector<Wording>& sentences) {
+    for (const Wording& sentence : sentences) all.push_back(sentence.fact);
   };
   if (advice.choice->verdict.is_met()) add_facts(advice.missed);
-  for (const analysis::Alarm& alarm : advice.report.raised) all.push_back(alarm.parts().fact);
+  for (const analysis::Alarm& alarm : advice.report.alarms) all.push_back(alarm.text.fact);
   add_facts(advice.warnings);
   return all;
 }
@@ -186,8 +189,8 @@ void describe_whole(const Advice& advice, Paper& paper) {
   paper.bill.left_out = left_off_the_bill(whole, advice.needs);
   if (!has_larger_whole(advice)) return;
   const char* scope = advised_scope(advice.needs);
-  for (Paper::Row& row : paper.figures)
-    if (row.label == paper_cost_label) row.label += fmt::format(", only {}", scope);
+  for (analysis::TableRow& row : paper.figures)
+    if (row.front().text == paper_cost_label) row.front().text += fmt::format(", only {}", scope);
   for (Paper::Line& line : paper.answers)
     if (line.label == paper_year_label) line.words.insert(0, fmt::format("for {}, ", scope));
   paper.alarms.insert(paper.alarms.begin(),
@@ -199,7 +202,7 @@ void add_outlook(const Advice& advice, Paper& paper) {
   const auto lines_of = [](const std::vector<analysis::AnswerLine>& all) {
     std::vector<Paper::Line> lines;
     for (const analysis::AnswerLine& line : all)
-      if (!line.words.empty()) lines.push_back({line.figure, line.parts().fact});
+      if (!line.words.empty()) lines.push_back({line.figure, line.words.fact});
     return lines;
   };
   const std::string gives_up = choice_gives_up(advice);

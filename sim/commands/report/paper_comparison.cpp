@@ -27,7 +27,8 @@ namespace {
 
 PaperOption compared_option(const JudgedSide& judged) {
   const Side& side = *judged.side;
-  PaperOption option{.title = side.name, .metrics = judged.metrics, .scenario = side.scenario, .standing = judged.standing, .verdict = judged.verdict};
+  PaperOption option{judged, side.scenario};
+  option.standing = judged.standing;
   if (judged.down != nullptr) option.prefix = analysis::MetricName(*judged.down).prefix();
   for (std::size_t c = 0; side.scenario != nullptr && c < side.scenario->clusters.size(); ++c)
     if (side.scenario->clusters[c].name + '.' == option.prefix) option.cluster = c;
@@ -56,7 +57,7 @@ std::vector<std::string> traits_of(const PaperOption& option) {
 std::vector<std::string> descriptions_of(const std::vector<PaperOption>& options) {
   std::vector<std::vector<std::string>> traits;
   for (const PaperOption& option : options) {
-    if (option.scenario == nullptr || option.title == option.scenario->metadata.name) return {};
+    if (option.scenario == nullptr || option.name == option.scenario->metadata.name) return {};
     traits.push_back(traits_of(option));
   }
   std::vector<std::string> names(options.size());
@@ -102,9 +103,9 @@ void add_requirements(const Decision& decision, Paper& paper) {
 void add_findings(const analysis::ShortAnswer& answer, const Decision& decision, Paper& paper) {
   const std::string break_even = analysis::capitalized(analysis::plain(decision.break_even) + '.');
   std::vector<std::string> sentences;
-  for (const std::string& sentence : answer.sentences)
-    if (!sentence.ends_with(analysis::plain(decision.reason)) && (decision.break_even.empty() || !sentence.ends_with(break_even)))
-      sentences.push_back(wording_of(sentence, answer.wordings).fact);
+  for (const Wording& sentence : answer.sentences)
+    if (!sentence.text.ends_with(analysis::plain(decision.reason)) && (decision.break_even.empty() || !sentence.text.ends_with(break_even)))
+      sentences.push_back(sentence.fact);
   if (!sentences.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Comparison", fmt::format("{}", fmt::join(sentences, " "))});
 }
 
@@ -119,7 +120,7 @@ void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& pape
     std::vector<std::string> lacking = left_out.front();
     std::erase_if(lacking, [&](const std::string& item) { return std::find(left_out[i].begin(), left_out[i].end(), item) != left_out[i].end(); });
     if (lacking.empty() || find(options[i].metrics, analysis::named::cost_month) == nullptr) continue;
-    paper.alarms.push_back("The bill of " + options.front().title + " leaves out items that the bill of " + options[i].title +
+    paper.alarms.push_back("The bill of " + options.front().name + " leaves out items that the bill of " + options[i].name +
                            " includes: " + analysis::listed(lacking) + '.');
     break;
   }
@@ -160,8 +161,8 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
     if (!release.empty() && std::find(releases.begin(), releases.end(), release) == releases.end()) releases.push_back(release);
   }
   const std::vector<std::string> descriptions = descriptions_of(options);
-  const std::string headline = decision.headline(descriptions.empty() ? options.front().title : descriptions.front());
-  for (std::size_t i = 0; i < descriptions.size(); ++i) options[i].title = descriptions[i] + " (" + options[i].title + ')';
+  const std::string headline = decision.headline(descriptions.empty() ? options.front().name : descriptions.front());
+  for (std::size_t i = 0; i < descriptions.size(); ++i) options[i].name = descriptions[i] + " (" + options[i].name + ')';
 
   if (sides.size() == 1) options.front().standing.clear();
   options.front().break_even = decision.break_even;
@@ -176,7 +177,7 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   if (sides.size() > 1 && !paper.sizes.empty() && decision.kind == Decision::Kind::recommended)
     paper.answers.insert(paper.answers.begin(), {"What to buy", paper.sizes.front().words});
   add_findings(answer, decision, paper);
-  for (const std::string& alarm : answer.alarms) paper.alarms.push_back(wording_of(alarm, answer.wordings).fact);
+  for (const Wording& alarm : answer.alarms) paper.alarms.push_back(alarm.fact);
   if (!decision.has_one_downtime_cost) paper.alarms.emplace_back("The designs have different costs of downtime, so their totals cannot be compared.");
   warn_of_unequal_scopes(options, paper);
   if (!decision.has_one_load && decision.kind != Decision::Kind::unlike) paper.alarms.emplace_back("The designs have different loads.");

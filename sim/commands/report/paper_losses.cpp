@@ -32,7 +32,7 @@ std::string mode_frequency_said(const failure::Mode& mode) {
 
 }  // namespace
 
-Paper::Cell log_in_cell(const world::Options& world, std::size_t cluster) {
+analysis::Cell log_in_cell(const world::Options& world, std::size_t cluster) {
   const std::vector<services::Capability>& all = world.services.capabilities;
   const auto log_in = std::find_if(all.begin(), all.end(), [&](const auto& one) { return one.name == "log-in" && one.cluster == cluster; });
   const failure::Mode* mode = usual_fault(world, cluster, failure::Scope::zone, DiskDamage::none);

@@ -11,7 +11,7 @@
 namespace nines::scenarios {
 
 // For how long nobody can log in when the worst zone fails. Empty if the model has no log-ins, or no such fault.
-Paper::Cell log_in_cell(const world::Options& world, std::size_t cluster);
+analysis::Cell log_in_cell(const world::Options& world, std::size_t cluster);
 
 // How often places fail: "a node fails once in 5 years; a zone fails ...".
 std::string failure_rates_said(const world::Options& world, std::size_t cluster, const analysis::PlaceWords& places);

@@ -252,16 +252,14 @@ Designs sweep_designs(const Space& space, const analysis::SweepStream& stream, c
     const bool is_evaluated = !std::isnan(digests.aims[*i].downtime) || std::ranges::any_of(row.metrics, analysis::is_withheld);
     if (*i == detailed && is_evaluated) designs.detailed = designs.all.size();
     keep_cluster(advice ? advice->cluster : varied_cluster(space), row.metrics);
-    DesignRow design{.values = {},
-                     .metrics = std::move(row.metrics),
-                     .expectations = row.expectations,
-                     .point = point,
-                     .replications = row.replications,
-                     .is_beaten = !frontier[*i],
-                     .alarms = std::move(row.alarms),
-                     .coordinates = space.coordinates(point),
-                     .is_best = best[*i],
-                     .is_on_shortlist = shortlist[*i] || (advice && i == picked && row.expectations == SweepVerdict::passed)};
+    DesignRow design{{.metrics = std::move(row.metrics), .alarms = std::move(row.alarms)}};
+    design.expectations = row.expectations;
+    design.point = point;
+    design.replications = row.replications;
+    design.is_beaten = !frontier[*i];
+    design.coordinates = space.coordinates(point);
+    design.is_best = best[*i];
+    design.is_on_shortlist = shortlist[*i] || (advice && i == picked && row.expectations == SweepVerdict::passed);
     for (std::size_t d = 0; d < designs.dimensions.size(); ++d) design.values.push_back(designs.dimensions[d].labels[design.coordinates[d]]);
     designs.all.push_back(std::move(design));
   });

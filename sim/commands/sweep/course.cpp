@@ -236,7 +236,7 @@ std::optional<std::vector<Row>> unfinished_rows(const Points& points, const Surv
     const auto point = points.at(unit.point);
     const std::string why = unrest_of(point->world, point->scenario.simulation.seed).value_or(Unrest{}).sentence();
     const Wording words = why + as_detail(" The time limit was reached before it was simulated.");
-    rows.push_back(row_without_figures(unit.point, *point, worded_alarm(analysis::Alarm::Kind::unstable, {}, words)));
+    rows.push_back(row_without_figures(unit.point, *point, analysis::Alarm{analysis::Alarm::Kind::unstable, {}, words}));
   }
   return rows;
 }

@@ -31,7 +31,6 @@
 namespace nines::scenarios {
 namespace {
 
-using analysis::AnswerTable;
 using analysis::Metric;
 
 constexpr std::size_t usual_rows = 15, usual_conditions = 24;  // More rows need --full.
@@ -139,16 +138,17 @@ class DesignTable {
     lines_.push_back(std::move(line));
   }
 
-  AnswerTable table() {
+  analysis::Table table() {
     if (!shows_all_ && !order_ && shortlisted_ > 0) std::erase_if(lines_, [](const Line& line) { return line.rank == Rank::spare; });
     std::sort(lines_.begin(), lines_.end(), [](const Line& a, const Line& b) { return a.order < b.order; });
-    AnswerTable table{.keys = space_.dimensions().size(), .is_long = true};
+    analysis::Table table = analysis::answer_table({}, analysis::Table::Fit::parts);
+    table.keys = space_.dimensions().size();
     table.rows.resize(lines_.size());
     for (std::size_t axis = 0; axis < table.keys; ++axis) put_axis(axis, table);
     for (const auto& [title, cell] : {std::pair{"Choice", &Line::choice}, {"Less safe than", &Line::safer}}) {
       if (std::ranges::all_of(lines_, &std::string::empty, cell)) continue;
-      table.headings.push_back({title});
-      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].*cell);
+      table.columns.push_back(analysis::word_column(title));
+      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].emplace_back(lines_[r].*cell);
     }
     put_scorecard(table);
     for (std::size_t c = 0; c < columns_.size(); ++c) put_column(c, table);
@@ -253,21 +253,21 @@ class DesignTable {
   }
 
   // Without it, a design with more partitions would only look worse.
-  void put_mean_partition(AnswerTable& table) const {
+  void put_mean_partition(analysis::Table& table) const {
     if (std::ranges::none_of(lines_, &Line::is_mean_far_better)) return;
-    table.headings.push_back({product_.value().say("Mean {partition}"), {}, AnswerTable::Align::right});
-    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(lines_[r].mean);
+    table.columns.push_back(analysis::figure_column(product_.value().say("Mean {partition}")));
+    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].emplace_back(lines_[r].mean);
   }
 
-  void put_axis(std::size_t axis, AnswerTable& table) const {
+  void put_axis(std::size_t axis, analysis::Table& table) const {
     const std::vector<std::string>& labels = space_.dimensions()[axis].labels;
     const bool has_numbers = std::all_of(labels.begin(), labels.end(), [](const std::string& label) { return label.find_first_of("0123456789") == 0; });
-    table.headings.push_back({words_.title(axis), {}, has_numbers ? AnswerTable::Align::right : AnswerTable::Align::left});
-    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(words_.value(axis, space_.coordinates(lines_[r].point)[axis]));
+    table.columns.push_back(has_numbers ? analysis::figure_column(words_.title(axis)) : analysis::word_column(words_.title(axis)));
+    for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].emplace_back(words_.value(axis, space_.coordinates(lines_[r].point)[axis]));
   }
 
   // With --metrics, only the verdict.
-  void put_scorecard(AnswerTable& table) {
+  void put_scorecard(analysis::Table& table) {
     if (lines_.empty()) return;
     for (const analysis::JoinedRows& joined : analysis::joined_rows(examples_)) {
       const analysis::ScoreRow& row = analysis::score_rows()[joined.row];
@@ -280,12 +280,12 @@ class DesignTable {
         equal_.push_back(joined.title + ": " + text_of(lines_.front()));
         continue;
       }
-      table.headings.push_back({joined.title, {}, row.is_verdict() || row.loss ? AnswerTable::Align::left : AnswerTable::Align::right});
-      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].push_back(text_of(lines_[r]));
+      table.columns.push_back(row.is_verdict() || row.loss ? analysis::word_column(joined.title) : analysis::figure_column(joined.title));
+      for (std::size_t r = 0; r < lines_.size(); ++r) table.rows[r].emplace_back(text_of(lines_[r]));
     }
   }
 
-  void put_column(std::size_t c, AnswerTable& table) {
+  void put_column(std::size_t c, analysis::Table& table) {
     std::vector<const Line*> filled;
     for (const Line& line : lines_)
       if (c < line.cells.size() && line.cells[c] != "-") filled.push_back(&line);
@@ -297,7 +297,7 @@ class DesignTable {
       return std::all_of(filled.begin(), filled.end(), [&](const Line* line) { return (line->*what)[c] == (filled.front()->*what)[c]; });
     };
     const bool has_one_unit = is_alike(&Line::units);
-    const AnswerTable::Heading heading = column_heading(columns_[c].name, has_one_unit ? filled.front()->units[c] : "");
+    const analysis::Column heading = column_heading(columns_[c].name, has_one_unit ? filled.front()->units[c] : "");
     const auto has_figures = [](const Line& line) {
       return std::any_of(line.cells.begin(), line.cells.end(), [](const auto& cell) { return cell != "-"; });
     };
@@ -307,13 +307,13 @@ class DesignTable {
     for (const Line* line : filled) error = std::max(error, line->errors[c]);
     if (error > wide && !columns_[c].name.ends_with(analysis::named::downtime)) uncertain_.push_back(heading.title + ' ' + error_words(error));
     if (hides_equal_columns_ && filled.size() > 1 && is_complete && has_one_unit && is_alike(&Line::cells)) {
-      equal_.push_back(heading.title + ": " + filled.front()->cells[c] + (heading.unit.empty() ? "" : ' ' + heading.unit));
+      equal_.push_back(heading.title + ": " + filled.front()->cells[c] + (heading.subtitle.empty() ? "" : ' ' + heading.subtitle));
       return;
     }
-    table.headings.push_back(heading);
+    table.columns.push_back(heading);
     for (std::size_t r = 0; r < lines_.size(); ++r) {
       const Line& line = lines_[r];
-      std::string& cell = table.rows[r].emplace_back(c < line.cells.size() ? line.cells[c] : "-");
+      std::string& cell = table.rows[r].emplace_back(c < line.cells.size() ? line.cells[c] : "-").text;
       if (!has_one_unit && cell != "-") cell += ' ' + line.units[c].substr(0, line.units[c].find('/'));
     }
   }
@@ -327,7 +327,7 @@ class DesignTable {
     return hidden == 0 ? counts + '.' : fmt::format("{}; {} more are on the shortlist.", counts, analysis::grouped(hidden));
   }
 
-  void put_notes(AnswerTable& table) const {
+  void put_notes(analysis::Table& table) const {
     const auto has_mark = [&](std::string_view part) {
       return std::ranges::any_of(lines_, [&](const Line& line) { return (line.choice + line.scores.front()).find(part) != std::string::npos; });
     };
@@ -398,7 +398,7 @@ Result<void> check(const TableChoice& choice, const Space& space) {
   return {};
 }
 
-analysis::AnswerTable design_table(const Space& space, const Overview& overview, const EachRow& rows, const TableChoice& choice) {
+analysis::Table design_table(const Space& space, const Overview& overview, const EachRow& rows, const TableChoice& choice) {
   DesignTable table(space, overview, choice);
   rows([&](Row&& row) { table.add(std::move(row)); });
   return table.table();

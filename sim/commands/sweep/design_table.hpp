@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/report/detail/answer_table.hpp"
+#include "analysis/report/table.hpp"
 #include "models/base/result.hpp"
 #include "sim/commands/sweep/overview.hpp"
 #include "sim/commands/sweep/space.hpp"
@@ -26,6 +26,6 @@ bool is_metric_section(std::string_view name);
 Result<void> check(const TableChoice& choice, const Space& space);
 
 // Reads all rows once. `overview` must be finished, and `choice` must have passed check().
-analysis::AnswerTable design_table(const Space& space, const Overview& overview, const EachRow& rows, const TableChoice& choice);
+analysis::Table design_table(const Space& space, const Overview& overview, const EachRow& rows, const TableChoice& choice);
 
 }  // namespace nines::scenarios

@@ -42,7 +42,7 @@ std::vector<std::string> metrics_of_axes(const Space& space) {
   return metrics;
 }
 
-analysis::AnswerTable::Heading column_heading(std::string_view name, std::string_view unit) {
+analysis::Column column_heading(std::string_view name, std::string_view unit) {
   static constexpr std::array<std::pair<std::string_view, std::string_view>, 17> titles{{{named::uptime_all, "Availability"},
                                                                                          {named::rto, "RTO"},
                                                                                          {named::rpo, "RPO"},
@@ -61,16 +61,16 @@ analysis::AnswerTable::Heading column_heading(std::string_view name, std::string
                                                                                          {"rto.site-loss", "Location lost: RTO"},
                                                                                          {"rpo.site-loss", "Location lost: mean RPO"}}};
   const auto known = std::find_if(titles.begin(), titles.end(), [&](const auto& one) { return one.first == name; });
-  analysis::AnswerTable::Heading heading{std::string(known == titles.end() ? name : known->second), {}, analysis::AnswerTable::Align::right};
+  analysis::Column heading = analysis::figure_column(std::string(known == titles.end() ? name : known->second));
   switch (column_quantity(name)) {
-    case analysis::Quantity::uptime: heading.unit = "%"; break;
-    case analysis::Quantity::per_year: heading.unit = "a year"; break;
-    case analysis::Quantity::minutes_per_year: heading.unit = "min/year"; break;
-    case analysis::Quantity::byte_rate: heading.unit = "MB/s"; break;
-    case analysis::Quantity::rate: heading.unit = "per s"; break;
+    case analysis::Quantity::uptime: heading.subtitle = "%"; break;
+    case analysis::Quantity::per_year: heading.subtitle = "a year"; break;
+    case analysis::Quantity::minutes_per_year: heading.subtitle = "min/year"; break;
+    case analysis::Quantity::byte_rate: heading.subtitle = "MB/s"; break;
+    case analysis::Quantity::rate: heading.subtitle = "per s"; break;
     case analysis::Quantity::money:
-      heading.unit = unit.empty() ? "a " + analysis::money_period(name) : std::string(unit);
-      if (unit.ends_with("/month")) heading.unit = without_unit(heading.unit, '/') + "/mo";
+      heading.subtitle = unit.empty() ? "a " + analysis::money_period(name) : std::string(unit);
+      if (unit.ends_with("/month")) heading.subtitle = without_unit(heading.subtitle, '/') + "/mo";
       break;
     default: break;
   }

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "analysis/report/detail/answer_table.hpp"
+#include "analysis/report/table.hpp"
 #include "analysis/stats/metric.hpp"
 #include "sim/commands/sweep/space.hpp"
 
@@ -15,7 +15,7 @@ namespace nines::scenarios {
 std::vector<std::string> metrics_of_axes(const Space& space);
 
 // `unit` is that of the metric; empty if the rows differ in it.
-analysis::AnswerTable::Heading column_heading(std::string_view name, std::string_view unit);
+analysis::Column column_heading(std::string_view name, std::string_view unit);
 // The unit of a cell is left to the heading, except for times and shares. What was never seen prints as its bound: "≤ 0.3".
 std::string column_cell(const analysis::Metric& metric);
 

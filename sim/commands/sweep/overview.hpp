@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "analysis/report/detail/verdict.hpp"
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "analysis/stats/decision.hpp"
 #include "analysis/stats/paired.hpp"
 #include "sim/commands/sweep/detail/timeout_axis.hpp"
@@ -160,11 +160,11 @@ class Overview {
   std::vector<const Figures*> comparable() const;
   std::vector<analysis::Cell> axes(std::uint64_t point) const;
   static analysis::Difference fewer_minutes(const Figures& from, const Figures& to);
-  analysis::Sheet front(std::vector<const Figures*> all) const;
-  analysis::Sheet frontier() const;
-  analysis::Sheet best() const;
-  analysis::Sheet misses() const;
-  analysis::Sheet alarms() const;
+  analysis::Table front(std::vector<const Figures*> all) const;
+  analysis::Table frontier() const;
+  analysis::Table best() const;
+  analysis::Table misses() const;
+  analysis::Table alarms() const;
 
   const Space* space_;
   std::string cluster_;         // See varied_cluster().

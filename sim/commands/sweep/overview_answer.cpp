@@ -183,7 +183,7 @@ void Overview::add_total(analysis::ShortAnswer& answer) const {
   const double hourly = scenario && *scenario ? hourly_cost_of(**scenario).value_or(0) : 0;
   const auto sets_coverage = [](const Dimension& axis) { return axis.name.ends_with("coverage"); };
   if (hourly > 0 && !scenario.value().value().costs.staff && std::ranges::any_of(space_->dimensions(), sets_coverage))
-    answer.alarms.push_back(noted(unpriced_on_call(), answer.wordings));
+    answer.alarms.push_back(unpriced_on_call());
   if (hourly <= 0 || best_.size() > 1 || designs_ < 2) return;  // With conditions, the answer says where the choice changes.
   if (outranked_) return;                                       // Safety has decided, not the cost of downtime.
   const auto line_of = [&](const Figures& one) { return analysis::CostLine{12 * one.cost, static_cast<double>(one.failures_cost) / hourly}; };

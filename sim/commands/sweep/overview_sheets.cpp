@@ -74,9 +74,9 @@ analysis::Difference Overview::fewer_minutes(const Figures& from, const Figures&
   return {known(from.downtime - to.downtime), known(from.low - to.high), known(from.high - to.low), "unpaired"};
 }
 
-analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
+analysis::Table Overview::front(std::vector<const Figures*> all) const {
   const std::string money = money_.substr(0, money_.find('/'));
-  analysis::Sheet sheet{.key = "front",
+  analysis::Table sheet{.key = "front",
                         .title = "Worth their price",
                         .method =
                             "the valid designs on the Pareto frontier of cost and downtime. Other designs may survive more failures or lose less "
@@ -138,8 +138,8 @@ analysis::Sheet Overview::front(std::vector<const Figures*> all) const {
   return sheet;
 }
 
-analysis::Sheet Overview::best() const {
-  analysis::Sheet sheet{
+analysis::Table Overview::best() const {
+  analysis::Table sheet{
       .key = "best",
       .title = "Least downtime",
       .method = "ranked by the downtime of the worst cluster",
@@ -172,8 +172,8 @@ analysis::Sheet Overview::best() const {
   return sheet;
 }
 
-analysis::Sheet Overview::frontier() const {
-  analysis::Sheet sheet{.key = "frontier",
+analysis::Table Overview::frontier() const {
+  analysis::Table sheet{.key = "frontier",
                         .title = {},
                         .method = "designs that are not ruled out and that no other beats in " + aims_said("downtime") + " together",
                         .columns = columns_of(*space_, {{"downtime", "", "min/year"},
@@ -193,13 +193,13 @@ analysis::Sheet Overview::frontier() const {
   return sheet;
 }
 
-analysis::Sheet Overview::misses() const {
+analysis::Table Overview::misses() const {
   std::uint64_t failed = 0, undecided = 0;
   for (const Line& line : lines_) {
     failed += line.failed;
     undecided += line.undecided;
   }
-  analysis::Sheet sheet{.key = "expectations",
+  analysis::Table sheet{.key = "expectations",
                         .title = "Where expectations do not hold",
                         .method = analysis::grouped(failed) + " failed, " + analysis::grouped(undecided) + " undecided",
                         .columns = columns_of(*space_, {{"expect", "expected", ""}, {"verdict", "verdict", ""}, {"because", "because", ""}}),
@@ -218,8 +218,8 @@ analysis::Sheet Overview::misses() const {
   return sheet;
 }
 
-analysis::Sheet Overview::alarms() const {
-  analysis::Sheet sheet{.key = "point_alarms",
+analysis::Table Overview::alarms() const {
+  analysis::Table sheet{.key = "point_alarms",
                         .title = "Alarms",
                         .method = "at " + analysis::counted(alarmed_, "designs"),
                         .columns = columns_of(*space_, {{"kind", "kind", ""}, {"cluster", "cluster", ""}, {"text", "alarm", ""}}),
@@ -257,10 +257,10 @@ analysis::Book Overview::book(const std::string& name) const {
   if (pick_) {
     analysis::DesignVerdict verdict = analysis::verdict_of(pick_->missed, pick_->alarms);
     if (verdict.is_met() && depends_on_unread_) verdict.kind = analysis::DesignVerdict::Kind::undecided;
+    verdict.requirements = lines_.size();
+    verdict.scope = scope();
     book.designs.push_back({space_->label(pick_->point), pick_->metrics, pick_->alarms, std::move(verdict)});
   }
-  if (pick_) book.designs.back().verdict->requirements = lines_.size();
-  if (pick_) book.designs.back().verdict->scope = scope();
   for (const auto& [warning, at] : warnings_)
     book.notes.push_back(warning + (points_.size() > 1 ? " (for " + analysis::counted(at, "designs") + ")" : ""));
   return book;

@@ -37,7 +37,7 @@ Row row_of(std::uint64_t index, const Point& point, analysis::Report report) {
   row.metrics = std::move(report.metrics);
   row.expectations = std::move(report.expectations);
   row.warnings = std::move(report.warnings);
-  row.alarms = std::move(report.raised);
+  row.alarms = std::move(report.alarms);
   Context context;
   context.warnings = point.scenario.warnings;
   warn_of_design(point.scenario, context);
@@ -45,7 +45,7 @@ Row row_of(std::uint64_t index, const Point& point, analysis::Report report) {
     const std::string text = as_sentence(warning.what);
     const auto repeats_it = [&](const analysis::Alarm& alarm) { return as_sentence(alarm.text) == text; };
     if (std::none_of(row.alarms.begin(), row.alarms.end(), repeats_it))
-      row.alarms.push_back(worded_alarm(analysis::Alarm::Kind::warning, {}, warning.parts().changed(as_sentence)));
+      row.alarms.push_back({analysis::Alarm::Kind::warning, {}, warning.what.changed(as_sentence)});
   }
   return row;
 }
@@ -165,7 +165,7 @@ Row Points::solved(std::uint64_t index, const Point& point) const {
   const bool is_restless = analysis::expressible(point.world) && !is_at_rest(point.world, point.scenario.simulation.seed);
   const bool is_unstable = is_restless && unrest_alarm(point.scenario, {}).kind == analysis::Alarm::Kind::unstable;
   const auto kind = is_unstable ? analysis::Alarm::Kind::unstable : analysis::Alarm::Kind::unsolved;
-  return row_without_figures(index, point, worded_alarm(kind, {}, report.error().front().parts().changed(as_sentence)));
+  return row_without_figures(index, point, analysis::Alarm{kind, {}, report.error().front().what.changed(as_sentence)});
 }
 
 Row row_without_figures(std::uint64_t index, const Point& point, analysis::Alarm why) {
@@ -217,7 +217,7 @@ Row Points::row(std::uint64_t index, const Point& point, const Tally& tally) con
   }
   // Such a point is simulated for a short time only, in which its leaders may never change. It must not look like a calm one.
   if (const auto unrest = unrest_of(point.world, from.seed); unrest && !unrest->is_unstable() && !is_at_rest(point.world, from.seed))
-    report.raised.push_back({analysis::Alarm::Kind::unstable, {}, unrest->sentence()});
+    report.alarms.push_back({analysis::Alarm::Kind::unstable, {}, unrest->sentence()});
   const std::uint64_t replications = report.provenance.replications;
   const double years = report.provenance.years;
   Row row = row_of(index, point, std::move(report));

@@ -93,9 +93,9 @@ void read_expectation_or_alarm(ByteReader& from, Texts& texts, Row& row) {
   } else if (const auto kind = analysis::alarm_kind_of(texts.read(from)); kind && verdict == alarm_mark) {
     std::string cluster = texts.read(from), fact = texts.read(from), summary = texts.read(from);
     const Wording parts = analysis::stored_wording(std::move(text), std::move(fact), std::move(summary));
-    row.alarms.push_back(worded_alarm(*kind, std::move(cluster), parts));
+    row.alarms.push_back({*kind, std::move(cluster), parts});
   } else if (kind && verdict == old_alarm_mark) {
-    row.alarms.push_back(worded_alarm(*kind, texts.read(from), wording_of_old_alarm(*kind, text)));
+    row.alarms.push_back({*kind, texts.read(from), wording_of_old_alarm(*kind, text)});
   } else {
     from.fail();
   }
@@ -161,8 +161,8 @@ void RowWriter::add(const Row& row) {
     bytes_.byte(alarm_mark);
     add(std::string(analysis::key_of(alarm.kind)));
     add(alarm.cluster);
-    add(alarm.parts().fact);
-    add(alarm.parts().summary);
+    add(alarm.text.fact);
+    add(alarm.text.summary);
   }
   bytes_.number(row.warnings.size());
   for (const std::string& warning : row.warnings) add(warning);

@@ -24,7 +24,7 @@ analysis::Report report_of_stored(const Point& point, const Tally& tally, const 
   const auto report_with = [&](Known::Solve solve) { return tally.report(Known(point.scenario, point.world, solve), from); };
   const auto is_contradiction = [](const analysis::Alarm& alarm) { return alarm.kind == analysis::Alarm::Kind::methods_disagree; };
   analysis::Report report = report_with(modes_only_in(stored, today).empty() ? Known::Solve::what_can_be : Known::Solve::nothing);
-  if (std::any_of(report.raised.begin(), report.raised.end(), is_contradiction)) report = report_with(Known::Solve::nothing);
+  if (std::any_of(report.alarms.begin(), report.alarms.end(), is_contradiction)) report = report_with(Known::Solve::nothing);
   if (const std::vector<std::string> newer = modes_only_in(today, stored); !newer.empty())
     report.warnings.push_back(fmt::format("The simulated figures come from a version that lacked these failure modes: {}.", fmt::join(newer, ", ")));
   return report;

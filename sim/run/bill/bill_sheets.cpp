@@ -21,9 +21,9 @@ std::string unit_price_text(const cost::Item& item, const std::string& currency)
          (item.months == 1 ? "" : " / " + std::to_string(item.months));
 }
 
-analysis::Sheet items_of(const cost::Bill& bill, std::int64_t total) {
+analysis::Table items_of(const cost::Bill& bill, std::int64_t total) {
   const std::string money = bill.currency + "/month";
-  analysis::Sheet sheet{.key = "items",
+  analysis::Table sheet{.key = "items",
                         .title = "Items",
                         .method = "quantity x unit price = amount; a unit price followed by / 12 is an annual price",
                         .columns = {{"category", "category", ""},
@@ -64,8 +64,8 @@ analysis::Sheet items_of(const cost::Bill& bill, std::int64_t total) {
   return sheet;
 }
 
-analysis::Sheet categories_of(const cost::Bill& bill, std::int64_t total) {
-  analysis::Sheet sheet{
+analysis::Table categories_of(const cost::Bill& bill, std::int64_t total) {
+  analysis::Table sheet{
       .key = "categories",
       .title = "By category",
       .method = {},
@@ -82,8 +82,8 @@ analysis::Sheet categories_of(const cost::Bill& bill, std::int64_t total) {
   return sheet;
 }
 
-analysis::Sheet sources_of(const cost::Bill& bill) {
-  analysis::Sheet sheet{
+analysis::Table sources_of(const cost::Bill& bill) {
+  analysis::Table sheet{
       .key = "sources",
       .title = "Sources",
       .method = "A: generated from the provider's API; B: a published tool's recorded output; C: from a secondary source, or assumed",
@@ -99,7 +99,7 @@ analysis::Sheet sources_of(const cost::Bill& bill) {
 
 }  // namespace
 
-std::vector<analysis::Sheet> bill_sheets(const cost::Bill& bill) {
+std::vector<analysis::Table> bill_sheets(const cost::Bill& bill) {
   const std::int64_t total = cost::total(bill)->micros;
   return {categories_of(bill, total), items_of(bill, total), sources_of(bill)};
 }

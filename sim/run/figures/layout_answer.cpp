@@ -138,7 +138,7 @@ std::optional<analysis::Alarm> unpinned_alarm(const Scenario& scenario, const wo
   text += analysis::capitalized(analysis::installations_said(metric_of(of, world.topology))) + " the loss of every zone, because ";
   text += is_random ? "replicas are placed without regard to zones." : product.words.say("the scheduler puts the {broker}s into zones in any order.");
   const Wording remedy = as_detail(is_random ? remedy_for_replicas(product) : remedy_for_brokers(product));
-  return worded_alarm(analysis::Alarm::Kind::unpinned, of.name, text + remedy, {is_random ? "unpinned_replicas" : "unpinned_brokers"});
+  return analysis::Alarm{analysis::Alarm::Kind::unpinned, of.name, text + remedy, {is_random ? "unpinned_replicas" : "unpinned_brokers"}};
 }
 
 std::vector<analysis::Alarm> unpinned_alarms(const Scenario& scenario, const world::Options& world) {

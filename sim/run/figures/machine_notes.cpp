@@ -42,8 +42,8 @@ std::vector<analysis::Alarm> unknown_machine_alarms(const Scenario& scenario) {
     Wording words = unknown_machine_said(pool.type, "");
     // The scenario's warning states the same fact, and may also name a similar type.
     for (const Error& warning : scenario.warnings)
-      if (warning.parts().fact == words.fact) words = warning.parts();
-    alarms.push_back(analysis::worded_alarm(analysis::Alarm::Kind::unsupported, "", words + ".", {unknown_machine_subject}));
+      if (warning.what.fact == words.fact) words = warning.what;
+    alarms.push_back({analysis::Alarm::Kind::unsupported, "", words + ".", {unknown_machine_subject}});
   }
   return alarms;
 }
@@ -55,7 +55,7 @@ analysis::Alarm with_baseline_named(analysis::Alarm alarm, const Scenario& scena
   if (cluster == scenario.clusters.end()) return alarm;
   std::vector<NodePool> pools = scenario.topology.pools;
   std::erase_if(pools, [&](const NodePool& pool) { return std::ranges::count(cluster->pools, pool.name) == 0; });
-  for (const std::string& note : baselines_said(pools)) alarm.set_words(alarm.parts() + as_detail(' ' + note));
+  for (const std::string& note : baselines_said(pools)) alarm.text += as_detail(' ' + note);
   return alarm;
 }
 

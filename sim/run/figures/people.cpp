@@ -134,11 +134,11 @@ std::vector<Task> tasks_of(const world::Options& world) {
 
 double restoring_takes_s(const world::BackupRestore& backup) { return world::restore_time(backup).total_s(); }
 
-std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const world::Options& world) {
+std::optional<analysis::Table> people_sheet(const Scenario& scenario, const world::Options& world) {
   const std::vector<Task> tasks = tasks_of(world);
   if (tasks.empty()) return std::nullopt;
   const auto number = [](double value) { return analysis::Cell{analysis::significant(value, 3), value}; };
-  analysis::Sheet sheet{.key = "people",
+  analysis::Table sheet{.key = "people",
                         .title = "What operators have to do",
                         .method = "exact: expected over all elements, from rates and mean durations",
                         .columns = {{"what", "what", ""},

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "models/world/options.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
 
@@ -15,6 +15,6 @@ double restoring_takes_s(const world::BackupRestore& backup);
 
 // Lists each task with its expected number per year, over all elements, and its mean duration. Both are exact. `world` must include the scenario's
 // failovers and restores. Absent if there is no work for people.
-std::optional<analysis::Sheet> people_sheet(const Scenario& scenario, const world::Options& world);
+std::optional<analysis::Table> people_sheet(const Scenario& scenario, const world::Options& world);
 
 }  // namespace nines::scenarios

@@ -35,7 +35,7 @@ std::vector<analysis::Alarm> pod_alarms(const Scenario& scenario, const world::O
     const Cluster& cluster = scenario.clusters[c];
     const auto add = [&](const char* subject, const Wording& words) {
       const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(cluster.name) + ": " : "";
-      alarms.push_back(worded_alarm(analysis::Alarm::Kind::self_defeating, cluster.name, prefix + words, {subject}));
+      alarms.push_back({analysis::Alarm::Kind::self_defeating, cluster.name, prefix + words, {subject}});
     };
     if (lacks_volumes(scenario, cluster))
       add("lifetime", "The data is not on persistent volumes, so it is lost if all pods are replaced at once." +

@@ -70,8 +70,8 @@ std::string gain_certainty_said(const Ranking& ranking) {
          (ranking.decider ? ". The result depends mainly on " + input_said(*ranking.decider) : "");
 }
 
-analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs) {
-  analysis::Sheet sheet{
+analysis::Table ranking_sheet(const std::vector<RankedPair>& pairs) {
+  analysis::Table sheet{
       .key = "ranking",
       .title = "Which design has less downtime",
       .method = "each trial draws all failure rates and durations from their ranges, and uses them for both designs; below 80 %, the ranking is open",

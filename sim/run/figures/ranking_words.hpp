@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/run/figures/detail/ranking.hpp"
 
 namespace nines::scenarios {
@@ -14,6 +14,6 @@ std::vector<std::string> ranking_sentences(const RankedPair& pair);
 // Continues a phrase that states a difference in downtime: " (holds in 97 % of trials with plausible failure rates)".
 std::string ranking_suffix(const Ranking& ranking);
 std::string gain_certainty_said(const Ranking& ranking);  // Sentences on a change that is ranked against no change.
-analysis::Sheet ranking_sheet(const std::vector<RankedPair>& pairs);
+analysis::Table ranking_sheet(const std::vector<RankedPair>& pairs);
 
 }  // namespace nines::scenarios

@@ -49,9 +49,8 @@ analysis::UnsyncedWrites unsynced_writes(const Cluster& cluster, const world::Op
   const Wording remedy = product.sync_setting.empty() ? as_hint("write " + key)
                                                       : product.sync_setting + as_hint(". To simulate this setting, add " + key + " to the scenario");
   analysis::UnsyncedWrites risk{.seconds = seconds(product.in_sync ? product.in_sync->rules.writeback : cluster.profile.flush.delay),
-                                .remedy = remedy.text,
-                                .needs_all = product.in_sync.has_value(),
-                                .wording = remedy};
+                                .remedy = remedy,
+                                .needs_all = product.in_sync.has_value()};
   const world::Consequences consequences(world, index);
   for (const failure::Mode& mode : world.modes) {
     if (mode.effect != failure::Effect::stop || !failure::stops_machines(mode.scope, mode.effect)) continue;
@@ -193,8 +192,7 @@ analysis::Subject::Cluster with_layout(analysis::Subject::Cluster cluster, const
   cluster.layout = layout_behind_figures(scenario, world, index);
   // For a cluster in one zone, the answer gives the throughput after a node fails.
   cluster.has_fragile_storage = storage_stops_with(cluster.zones > 1 ? &StorageNode::zone : &StorageNode::host, scenario, world, index);
-  cluster.standby_wording = standby_said(scenario, scenario.clusters[index]);
-  cluster.standby = cluster.standby_wording.text;
+  cluster.standby = standby_said(scenario, scenario.clusters[index]);
   // Flushing does not help data in memory. It has an alarm instead.
   const std::vector<std::string>& pools = scenario.clusters[index].pools;
   const auto is_in_memory = [&](const NodePool& pool) { return pool.disk.type == "memory" && std::count(pools.begin(), pools.end(), pool.name) > 0; };

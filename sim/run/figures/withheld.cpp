@@ -140,9 +140,9 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, std::
 }
 
 void weigh_problems(const Scenario& scenario, const world::Options& world, analysis::Report& report) {
-  if (report.raised.empty()) return;
+  if (report.alarms.empty()) return;
   analysis::Metrics weighed = report.metrics;
-  weigh_problems(scenario, world, report.raised, weighed);
+  weigh_problems(scenario, world, report.alarms, weighed);
   analysis::Metrics changed;
   for (std::size_t m = 0; m < weighed.size(); ++m)
     if (weighed[m].origin != report.metrics[m].origin || weighed[m].method != report.metrics[m].method) changed.push_back(weighed[m]);

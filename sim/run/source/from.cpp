@@ -38,8 +38,7 @@ std::string in_keys_of_a_scenario(std::string text) {
 
 Errors for_a_scenario(Errors errors, const std::string& file) {
   for (Error& error : errors) {
-    error.wording = error.parts().changed(in_keys_of_a_scenario);
-    error.what = error.wording.text;
+    error.what = error.what.changed(in_keys_of_a_scenario);
     if (error.place.file.empty()) error.place = {file, 0, 0};
   }
   return errors;

@@ -118,7 +118,7 @@ Result<void> is_at_rest(const world::Options& world, std::uint64_t seed) {
   const auto unrest = unrest_of(world, seed);
   constexpr double most_events = 1e7;  // The limit per year. The methods `exact` and `rare` simulate hundreds of years.
   if (!unrest || (!unrest->is_unstable() && unrest->events_per_year < most_events)) return {};
-  return fail({worded_error({}, unrest->sentence() + as_detail(" Only a simulation can model that") + as_hint(". Use --method simulate"))});
+  return fail({Error{{}, unrest->sentence() + as_detail(" Only a simulation can model that") + as_hint(". Use --method simulate")}});
 }
 
 Result<void> is_at_rest_when_sampled(const world::Options& world, std::uint64_t seed) {
@@ -135,9 +135,10 @@ std::optional<analysis::Alarm> short_simulation_alarm(const world::Options& worl
   if (run.years >= enough_years || world.modes.empty() || world::has_script(world)) return std::nullopt;
   if (is_at_rest(world, run.seed) || !is_at_rest_when_sampled(world, run.seed)) return std::nullopt;
   const std::string why = unrest_of(world, run.seed).value_or(Unrest{}).why;
-  return worded_alarm(analysis::Alarm::Kind::unsolved, {},
-                      "This run simulated only " + analysis::human_time(run.years * seconds(year), 2) + ", so it misses most elections." +
-                          as_detail(" The simulation is slow because " + why + '.') + as_hint(" Use --method exact."));
+  return analysis::Alarm{analysis::Alarm::Kind::unsolved,
+                         {},
+                         "This run simulated only " + analysis::human_time(run.years * seconds(year), 2) + ", so it misses most elections." +
+                             as_detail(" The simulation is slow because " + why + '.') + as_hint(" Use --method exact.")};
 }
 
 void fit_to_unrest(Scenario& scenario) {

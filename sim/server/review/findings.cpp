@@ -45,7 +45,7 @@ class Reviewer {
         cluster_(source.scenario().clusters.front()),
         placed_(evaluation.report().subject.clusters.front()),
         zone_(has_own_sites(source.scenario()) ? "hall" : "zone"),
-        alarms_(evaluation.report().raised) {}
+        alarms_(evaluation.report().alarms) {}
 
   std::vector<Finding> all() {
     if (!tolerates_a_machine(design_)) add_machine();
@@ -93,7 +93,7 @@ class Reviewer {
   void take_alarms(Finding& finding, Subjects subjects) {
     std::erase_if(alarms_, [&](const Alarm& alarm) {
       if (alarm.subjects.empty() || std::ranges::count(subjects, alarm.subjects.front()) == 0) return false;
-      finding.sentences.push_back(alarm.parts().fact);
+      finding.sentences.push_back(alarm.text.fact);
       add_keys(finding, alarm);
       return true;
     });
@@ -175,7 +175,7 @@ class Reviewer {
     const std::string about = alarm.subjects.empty() ? "" : alarm.subjects.front();
     Finding finding{.subject = fmt::format("{}-{}", key_of(alarm.kind), about),
                     .title = title_of_alarm(alarm.kind),
-                    .sentences = {alarm.parts().fact}};
+                    .sentences = {alarm.text.fact}};
     if (!analysis::verdict_of({}, {alarm}).obstacles.empty()) finding.harm = Finding::Harm::obstacle;
     if (about == "lifetime") {
       finding.harm = Finding::Harm::lost_data;

@@ -94,14 +94,14 @@ TEST(Crew, OfUnlikeElementsIsTheSumOverAllStates) {
       }
       weight *= factors.values[failed];
       all += weight;
-      if (watch.any_lost()) {
+      if (watch.lost_of(0) > 0) {
         down += weight;
         continue;
       }
       for (std::uint32_t a = 0; a < n; ++a) {
         if (watch.down(a)) continue;
         watch.set(a, true);
-        if (watch.any_lost()) per_s += weight / 50;
+        if (watch.lost_of(0) > 0) per_s += weight / 50;
         watch.set(a, false);
       }
     }

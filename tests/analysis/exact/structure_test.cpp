@@ -8,6 +8,7 @@
 
 #include "models/base/random.hpp"
 #include "tests/support/textbook/count.hpp"
+#include "tests/support/textbook/diagram_measures.hpp"
 
 namespace nines::analysis {
 namespace structure_test {
@@ -82,8 +83,8 @@ TEST(Structure, WithRepeatedElementsAgreesWithTheSumOverAllStates) {
     const auto diagram = Diagram::of(structure);
     ASSERT_TRUE(diagram.has_value());
     EXPECT_NEAR(diagram->probability(failed), total, 1e-14) << number;
-    EXPECT_EQ(diagram->cut_sets(3), cuts) << number;
-    const std::vector<Importance> importance = diagram->importance(failed);
+    EXPECT_EQ(DiagramMeasures::cut_sets(*diagram, 3), cuts) << number;
+    const std::vector<Importance> importance = DiagramMeasures::importance(*diagram, failed);
     for (unsigned e = 0; e < n; ++e) {
       EXPECT_NEAR(importance[e].birnbaum, given_failed[e] - given_works[e], 1e-14) << number << " element " << e;
       EXPECT_NEAR(importance[e].achievement, given_failed[e] / total, 1e-12);
@@ -122,7 +123,8 @@ TEST(Structure, ThatIsTooLargeForTheLimitIsRefusedAndNotApproximated) {
 TEST(Structure, WithAZoneUnderTwoReplicasHasTheZoneAsItsSinglePointOfFailure) {
   const auto in_zone = [](std::uint32_t node, std::uint32_t zone) { return Structure::any_of({Structure::element(node), Structure::element(zone)}); };
   const auto diagram = Diagram::of(Structure::at_least(2, {in_zone(0, 3), in_zone(1, 3), in_zone(2, 4)}));
-  EXPECT_THAT(diagram->cut_sets(3), ElementsAre(ElementsAre(3), ElementsAre(0, 1), ElementsAre(0, 2), ElementsAre(0, 4), ElementsAre(1, 2), ElementsAre(1, 4)));
+  EXPECT_THAT(DiagramMeasures::cut_sets(*diagram, 3),
+              ElementsAre(ElementsAre(3), ElementsAre(0, 1), ElementsAre(0, 2), ElementsAre(0, 4), ElementsAre(1, 2), ElementsAre(1, 4)));
 }
 
 // The worked examples of the providers' reliability guides (AWS Reliability Pillar, availability with dependencies and redundancy; Google SRE's arithmetic of

@@ -27,7 +27,7 @@ TEST(LabelledFile, AnUnknownDimensionIsAnError) {
   file->variable({.path = "x", .dimensions = {"nowhere"}, .long_name = "", .units = "", .flags = {}}, values);
   const Result<void> done = file->finish();
   ASSERT_FALSE(done);
-  EXPECT_NE(done.error()[0].what.find("the dimension nowhere of x"), std::string::npos);
+  EXPECT_NE(done.error()[0].what.text.find("the dimension nowhere of x"), std::string::npos);
   EXPECT_TRUE(folder.empty());
 }
 
@@ -44,7 +44,7 @@ TEST(LabelledFile, AfterAnErrorNothingMatters) {
   for (int n = 0; n < 100'000; ++n) file->append(column, value);
   const Result<void> done = file->finish();
   ASSERT_FALSE(done);
-  EXPECT_NE(done.error()[0].what.find("HDF5 could not create n"), std::string::npos) << done.error()[0].what;
+  EXPECT_NE(done.error()[0].what.text.find("HDF5 could not create n"), std::string::npos) << done.error()[0].what;
   EXPECT_TRUE(folder.empty());
 }
 

@@ -148,7 +148,7 @@ TEST(RunFile, KnowsBeforeTheRunThatItCannotBeWritten) {
   const Folder folder;
   const Result<RunFile> file = RunFile::create(folder / "missing/run.h5", two_clusters());
   ASSERT_FALSE(file);
-  EXPECT_NE(file.error()[0].what.find("cannot write '" + folder / "missing/run.h5"), std::string::npos);
+  EXPECT_NE(file.error()[0].what.text.find("cannot write '" + folder / "missing/run.h5"), std::string::npos);
 }
 
 TEST(RunFile, AnInterruptedRunLeavesNothing) {

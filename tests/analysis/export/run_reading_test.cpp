@@ -107,7 +107,7 @@ TEST(RunReading, RefusesWhatIsNoRun) {
   ASSERT_TRUE(is_hdf5(folder / "other.h5"));
   const auto run = read_run(folder / "other.h5");
   ASSERT_FALSE(run);
-  EXPECT_NE(run.error()[0].what.find("other.h5: it is not the file of a run: 'scenario' is missing"), std::string::npos) << run.error()[0].what;
+  EXPECT_NE(run.error()[0].what.text.find("other.h5: it is not the file of a run: 'scenario' is missing"), std::string::npos) << run.error()[0].what;
 }
 
 std::string content(const std::string& path) {
@@ -124,7 +124,7 @@ TEST(RunReading, RefusesAFileThatWasCutShort) {
     std::ofstream(folder / "short.h5", std::ios::binary) << whole.substr(0, whole.size() * part / 40);
     const auto run = read_run(folder / "short.h5");
     ASSERT_FALSE(run) << part;
-    EXPECT_NE(run.error()[0].what.find("short.h5: the file is damaged or incomplete"), std::string::npos) << run.error()[0].what;
+    EXPECT_NE(run.error()[0].what.text.find("short.h5: the file is damaged or incomplete"), std::string::npos) << run.error()[0].what;
   }
 }
 
@@ -145,7 +145,7 @@ TEST(RunReading, RefusesEveryFileWithChangedBytes) {
     std::ofstream(folder / "changed.h5", std::ios::binary) << changed;
     const auto run = read_run(folder / "changed.h5");
     ASSERT_FALSE(run) << attempt;
-    EXPECT_NE(run.error()[0].what.find("changed.h5: the file is damaged or incomplete"), std::string::npos) << run.error()[0].what;
+    EXPECT_NE(run.error()[0].what.text.find("changed.h5: the file is damaged or incomplete"), std::string::npos) << run.error()[0].what;
   }
 }
 
@@ -158,7 +158,7 @@ TEST(RunReading, SurvivesChangedBytesInAFileWithoutAChecksum) {
   for (int attempt = 0; attempt < testing_worlds::sample_size(80); ++attempt) {
     std::ofstream(folder / "changed.h5", std::ios::binary) << with_changed_bytes(whole.substr(0, whole.size() - 28), dice);
     const auto run = read_run(folder / "changed.h5");
-    EXPECT_TRUE(run || run.error()[0].what.find("changed.h5") != std::string::npos) << run.error()[0].what;
+    EXPECT_TRUE(run || run.error()[0].what.text.find("changed.h5") != std::string::npos) << run.error()[0].what;
   }
 }
 

@@ -60,7 +60,7 @@ TEST(SweepReading, EachPointHasItsOwnOriginBindingAndAlarms) {
   rows[2].metrics[0].binding = {*resource_of("partition_thread"), ""};
   rows[2].metrics[0].detail = "4 of 9 outages";
   rows[2].alarms = {{Alarm::Kind::unstable, "", "It is unstable."}, rows[1].alarms[0]};
-  rows[2].alarms[0].set_words("St. Gallen is unstable." + as_detail(" The pool 'a' is slow.") + as_hint(" Wait."));
+  rows[2].alarms[0].text = "St. Gallen is unstable." + as_detail(" The pool 'a' is slow.") + as_hint(" Wait.");
   Result<SweepFile> file = SweepFile::create(folder / "sweep.h5", shape);
   ASSERT_TRUE(file);
   for (std::size_t point = 0; point < rows.size(); ++point) file->add(point, rows[point]);
@@ -73,7 +73,7 @@ TEST(SweepReading, EachPointHasItsOwnOriginBindingAndAlarms) {
     EXPECT_EQ(read->points.at(point).value().metrics, rows[point].metrics);
     EXPECT_EQ(read->points.at(point).value().alarms, rows[point].alarms);
   }
-  const Wording parts = read->points.at(2).value().alarms.at(0).parts();
+  const Wording parts = read->points.at(2).value().alarms.at(0).text;
   EXPECT_EQ(parts.fact, "St. Gallen is unstable. The pool 'a' is slow.");
   EXPECT_EQ(parts.summary, "St. Gallen is unstable.");
   for (std::size_t i = 0; i < 2; ++i) {

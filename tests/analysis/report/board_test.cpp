@@ -210,7 +210,7 @@ TEST(Board, DoesNotSubtractPricesInDifferentCurrencies) {
 
 TEST(Board, NamesNeverBecomeMarkupOrControlCharacters) {
   const Board board = board_of({{"<b>|x\033[2J", 100}, {"b", 200}});
-  EXPECT_THAT(board::markdown(board), Not(HasSubstr("<b>|")));
+  EXPECT_THAT(markdown(document_of(board)), Not(HasSubstr("<b>|")));
   EXPECT_THAT(board::text(board, 80, Color::off), Not(HasSubstr("\033")));
 }
 

@@ -4,6 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "tests/analysis/report/golden.hpp"
+#include "analysis/report/document.hpp"
+#include "analysis/report/verdict_gates.hpp"
 
 namespace nines::analysis {
 namespace gate_test {
@@ -37,7 +39,7 @@ TEST(Gate, TellsWhatPassedFailedAndStayedUndecided) {
     const Report report = report_of(verdict);
     expect_golden(junit(gates_of(report), report.provenance), std::string(name) + ".xml");
     expect_golden(told(report), std::string(name) + ".github");
-    expect_golden(markdown(report), std::string(name) + ".md");
+    expect_golden(markdown(document_of(report)), std::string(name) + ".md");
     EXPECT_EQ(worst(gates_of(report)), verdict);
   }
 }

@@ -9,6 +9,7 @@
 #include "analysis/stats/summary.hpp"
 #include "tests/analysis/report/golden.hpp"
 #include "tests/analysis/worlds.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::analysis {
 namespace report_test {
@@ -92,7 +93,7 @@ TEST(Report, ShowsAnOrdinaryAnswer) {
   expect_golden(figures(report, Color::off), "ordinary.txt");
   expect_golden(json(report), "ordinary.json");
   expect_golden(csv(report), "ordinary.csv");
-  expect_golden(markdown(report), "ordinary.md");
+  expect_golden(markdown(document_of(report)), "ordinary.md");
 }
 
 TEST(Report, ShowsBoundsWhereNothingWasSeen) {
@@ -100,20 +101,20 @@ TEST(Report, ShowsBoundsWhereNothingWasSeen) {
   expect_golden(figures(report, Color::off), "quiet.txt");
   expect_golden(json(report), "quiet.json");
   expect_golden(csv(report), "quiet.csv");
-  expect_golden(markdown(report), "quiet.md");
+  expect_golden(markdown(document_of(report)), "quiet.md");
 }
 
 TEST(Report, ShowsUpperBoundsWhereLittleWasSeen) {
   const Report report = few();
   expect_golden(figures(report, Color::off), "few.txt");
-  expect_golden(markdown(report), "few.md");
+  expect_golden(markdown(document_of(report)), "few.md");
 }
 
 // In every format, whatever the number of quiet years: not perfect, not infinite, not a number.
 TEST(Report, NoOutputCallsASilentWorldPerfect) {
   for (const int years : {0, 1, 10, 100000}) {
     const Report report = quiet(years);
-    for (const std::string& text : {figures(report, Color::off), figures(report, Color::on), json(report), csv(report), markdown(report)}) {
+    for (const std::string& text : {figures(report, Color::off), figures(report, Color::on), json(report), csv(report), markdown(document_of(report))}) {
       for (const char* lie : {"100 %", "100.0", "inf", "nan"}) {
         EXPECT_EQ(text.find(lie), std::string::npos) << years << " years: '" << lie << "' in\n" << text;
       }
@@ -123,7 +124,7 @@ TEST(Report, NoOutputCallsASilentWorldPerfect) {
     EXPECT_NE(json(report).find("\"uptime.all\": {\n      \"value\": null,\n      \"low\": 0.99"), std::string::npos);
     EXPECT_NE(json(report).find("\"nines\": {\n      \"value\": null,\n      \"low\": "), std::string::npos);
     EXPECT_NE(figures(report, Color::off).find("nines (95 % bound: no outage seen)"), std::string::npos);
-    EXPECT_NE(markdown(report).find("nines (95 % bound: no outage seen)"), std::string::npos);
+    EXPECT_NE(markdown(document_of(report)).find("nines (95 % bound: no outage seen)"), std::string::npos);
   }
 }
 
@@ -144,9 +145,9 @@ TEST(Report, ColoursOnlyWhenTold) {
 
 TEST(Report, WallTimeIsForPeopleOnly) {
   Report report = ordinary();
-  const std::string programs = json(report) + csv(report) + markdown(report);
+  const std::string programs = json(report) + csv(report) + markdown(document_of(report));
   report.wall_s = 123.4;
-  EXPECT_EQ(json(report) + csv(report) + markdown(report), programs);
+  EXPECT_EQ(json(report) + csv(report) + markdown(document_of(report)), programs);
   EXPECT_NE(figures(report, Color::off).find("in 2.1 min"), std::string::npos);
 }
 
@@ -157,7 +158,7 @@ TEST(Report, ExactValuesSayExact) {
   const std::string text = figures(report, Color::off);
   EXPECT_NE(text.find("99.9950 % (exact)"), std::string::npos) << text;
   EXPECT_NE(text.find("exact"), text.rfind("exact")) << text;
-  EXPECT_NE(markdown(report).find("| exact | catalogue |"), std::string::npos) << markdown(report);
+  EXPECT_NE(markdown(document_of(report)).find("| exact | catalogue |"), std::string::npos) << markdown(document_of(report));
 }
 
 Report banded(Report report) {
@@ -174,7 +175,7 @@ Report banded(Report report) {
 TEST(Report, ShowsTheCatalogsRangesBesideTheInterval) {
   const Report report = banded(ordinary());
   expect_golden(figures(report, Color::off), "banded.txt");
-  expect_golden(markdown(report), "banded.md");
+  expect_golden(markdown(document_of(report)), "banded.md");
   EXPECT_NE(csv(report).find(",0.9991,0.999998\n"), std::string::npos) << csv(report);
   EXPECT_NE(json(report).find("\"band_low\": 0.9991,\n      \"band_high\": 0.999998"), std::string::npos) << json(report);
 }
@@ -182,7 +183,7 @@ TEST(Report, ShowsTheCatalogsRangesBesideTheInterval) {
 TEST(Report, SaysNothingOfRangesThatNobodyFollowed) {
   const Report report = ordinary();
   EXPECT_EQ(figures(report, Color::off).find("catalogue's"), std::string::npos);
-  EXPECT_EQ(markdown(report).find("catalogue's"), std::string::npos);
+  EXPECT_EQ(markdown(document_of(report)).find("catalogue's"), std::string::npos);
   EXPECT_NE(csv(report).find(",,\n"), std::string::npos);
   EXPECT_NE(json(report).find("\"band_low\": null"), std::string::npos);
 }
@@ -196,7 +197,7 @@ TEST(Report, BandsOfASilentWorldAreNotPerfectEither) {
     if (metric.name == "uptime.any") metric.band_low = 0.9, metric.band_high = std::numeric_limits<double>::quiet_NaN();
     if (metric.name == "nines") metric.band_high = infinite;
   }
-  for (const std::string& text : {figures(report, Color::off), json(report), csv(report), markdown(report)}) {
+  for (const std::string& text : {figures(report, Color::off), json(report), csv(report), markdown(document_of(report))}) {
     for (const char* lie : {"100 %", "100.0", "inf", "nan"}) EXPECT_EQ(text.find(lie), std::string::npos) << "'" << lie << "' in\n" << text;
   }
   EXPECT_NE(figures(report, Color::off).find("(95 % bound; catalogue's ranges: 99.910 to 99.99980 %)"), std::string::npos) << figures(report, Color::off);
@@ -208,8 +209,8 @@ TEST(Report, HostileNamesStayNames) {
   report.provenance.scenario = "a\033[31m|b\xff\n# c";
   report.metrics[0].method = "x, \"y\" | z\n";
   EXPECT_EQ(figures(report, Color::off).find('\033'), std::string::npos);
-  EXPECT_EQ(markdown(report).find("\n# c"), std::string::npos);
-  EXPECT_NE(markdown(report).find("x, \"y\" \\| z"), std::string::npos);
+  EXPECT_EQ(markdown(document_of(report)).find("\n# c"), std::string::npos);
+  EXPECT_NE(markdown(document_of(report)).find("x, \"y\" \\| z"), std::string::npos);
   EXPECT_NE(csv(report).find("\"x, \"\"y\"\" | z \""), std::string::npos);
   EXPECT_NE(json(report).find("\xef\xbf\xbd"), std::string::npos);
 }

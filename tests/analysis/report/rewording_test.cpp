@@ -23,12 +23,12 @@ TEST(Rewording, KeepsKeysOptionsAndNames) {
 
 TEST(Rewording, KeepsTheKeysOfTablesAndCellsOfOneWord) {
   Book book;
-  Sheet& sheet = book.sheets.emplace_back();
+  Table& sheet = book.sheets.emplace_back();
   sheet.key = "brokers";
   sheet.title = "All brokers";
   sheet.columns = {{"partitions", "partitions", ""}};
   sheet.rows = {{{"brokers"}}, {{"2 brokers"}}};
-  const Sheet own = reworded(book, nats()).sheets.front();
+  const Table own = reworded(book, nats()).sheets.front();
   EXPECT_EQ(own.key, "brokers");
   EXPECT_EQ(own.title, "All servers");
   EXPECT_EQ(own.columns[0].key, "partitions");
@@ -40,11 +40,11 @@ TEST(Rewording, KeepsTheKeysOfTablesAndCellsOfOneWord) {
 TEST(Rewording, KeepsAScenarioFileInATableValid) {
   const std::string file = "topology:\n  regions:  # Each region has zones.\n";
   Book book;
-  Sheet& sheet = book.sheets.emplace_back();
+  Table& sheet = book.sheets.emplace_back();
   sheet.columns = {{"words", "", ""}, verbatim_column("scenario")};
   sheet.rows = {{{"2 regions"}, {file}}};
   sheet.rows.push_back({{"3 zones"}, {"nodePools: {main: {nodes: 3, zones: east/*}}"}});
-  const Sheet own = reworded(book, {.has_own_sites = true}).sheets.front();
+  const Table own = reworded(book, {.has_own_sites = true}).sheets.front();
   EXPECT_EQ(own.rows[0][0].text, "2 sites");
   EXPECT_EQ(own.rows[0][1].text, file);
   EXPECT_EQ(own.rows[1][1].text, sheet.rows[1][1].text);

@@ -8,6 +8,7 @@
 #include "analysis/report/format.hpp"
 #include "analysis/report/layout.hpp"
 #include "analysis/report/words.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::analysis {
 namespace short_answer_test {
@@ -143,7 +144,7 @@ TEST(ShortAnswer, BeginsWithALoadThatIsNotCarried) {
   ASSERT_EQ(short_answer(report).alarms.size(), 1u);
   EXPECT_THAT(short_answer(report).alarms[0], HasSubstr("too small for its load. It sustains 292/s when healthy, but the load is 500/s"));
   EXPECT_THAT(json(report), HasSubstr("too small for its load"));
-  EXPECT_THAT(markdown(report).substr(0, 400), HasSubstr("too small for its load"));
+  EXPECT_THAT(markdown(document_of(report)).substr(0, 400), HasSubstr("too small for its load"));
 
   report.subject.clusters[0].demand_per_s = 250;
   report.metrics.push_back(exactly("demand_met", 0.04, "1"));
@@ -187,7 +188,7 @@ TEST(ShortAnswer, NamesBringNoMarkupAndNoControlCodes) {
   Report report = three_zones();
   report.provenance.scenario = "a\033[31m<b>|*";
   EXPECT_EQ(text(short_answer(report), 80, Color::off).find('\033'), std::string::npos);
-  EXPECT_THAT(markdown(short_answer(report)), HasSubstr("\\<b\\>\\|\\*"));
+  EXPECT_THAT(markdown(document_of(short_answer(report), "a")), HasSubstr("\\<b\\>\\|\\*"));
 }
 
 TEST(Words, FaultsAreCalledAsPeopleCallThem) {

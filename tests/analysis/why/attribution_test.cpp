@@ -8,6 +8,7 @@
 #include "analysis/exact/structure.hpp"
 #include "analysis/why/losses.hpp"
 #include "tests/analysis/why/random_model.hpp"
+#include "tests/support/textbook/diagram_measures.hpp"
 
 namespace nines::analysis {
 namespace attribution_test {
@@ -226,7 +227,7 @@ TEST(CutSets, RebuildTheUnavailabilityOfRandomModels) {
     const auto diagram = Diagram::of(Structure::any_of(std::move(any)));
     ASSERT_TRUE(diagram);
     ASSERT_NEAR(diagram->probability(failed), test::by_states(random.model, 0).some, 1e-12) << "seed " << seed;
-    std::vector<CutSet> minimal = diagram->cut_sets(cuts.units.size()), found(cuts.sets.begin(), cuts.sets.end());
+    std::vector<CutSet> minimal = DiagramMeasures::cut_sets(*diagram, cuts.units.size()), found(cuts.sets.begin(), cuts.sets.end());
     std::sort(minimal.begin(), minimal.end());
     std::sort(found.begin(), found.end());
     ASSERT_EQ(minimal, found) << "seed " << seed;

@@ -12,6 +12,7 @@
 #include "analysis/why/survival.hpp"
 #include "tests/analysis/why/random_model.hpp"
 #include "tests/analysis/why/worlds.hpp"
+#include "tests/support/textbook/diagram_measures.hpp"
 
 namespace nines::analysis {
 namespace structure_test {
@@ -51,7 +52,7 @@ TEST(ElementImportance, AgreesWithTheDecisionDiagramOfRandomModels) {
     }
     std::vector<double> failed;
     for (const auto& of : atoms) failed.push_back(unavailability_of(model, of));
-    const std::vector<Importance> expected = Diagram::of(Structure::any_of(std::move(any)))->importance(failed);
+    const std::vector<Importance> expected = DiagramMeasures::importance(Diagram::of(Structure::any_of(std::move(any))).value(), failed);
     for (const ElementImportance& one : importance_of(model, 0)) {
       ASSERT_FALSE(one.taken_for_alike);
       std::vector<failure::Element> places = one.alike;

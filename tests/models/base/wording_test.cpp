@@ -26,19 +26,11 @@ TEST(Wording, AChangeAppliesToEveryPart) {
   EXPECT_EQ(named.summary, "main: The disks are full.");
 }
 
-TEST(Wording, ATextThatWasEditedWithoutItsPartsLosesNothing) {
-  EXPECT_EQ(wording_of(full_disks.text, full_disks), full_disks);
-  const std::string edited = full_disks.text + " This may not hold.";
-  EXPECT_EQ(wording_of(edited, full_disks).fact, edited);
-  EXPECT_EQ(wording_of(edited, full_disks).summary, edited);
-}
-
-TEST(Wording, AListFindsThePartsOfEachMessage) {
-  std::vector<Wording> known;
-  const std::string first = noted("No price." + as_hint(" Set one."), known), second = noted(full_disks, known);
-  EXPECT_EQ(wording_of(first, known).fact, "No price.");
-  EXPECT_EQ(wording_of(second, known), full_disks);
-  EXPECT_EQ(wording_of("Another one.", known).fact, "Another one.");
+TEST(Wording, IsItsWholeTextWhereAStringIsExpected) {
+  const std::string text = full_disks;
+  EXPECT_EQ(text, full_disks.text);
+  EXPECT_EQ(std::string_view(full_disks), full_disks.text);
+  EXPECT_EQ(testing::PrintToString(full_disks), full_disks.text);
 }
 
 }  // namespace nines::wording_test

@@ -5,25 +5,19 @@
 #include <cstdint>
 #include <vector>
 
+#include <boost/circular_buffer.hpp>
+
+#include "models/base/check.hpp"
 #include "models/raft/core.hpp"
-#include "sim/engine/kernel/simulation.hpp"
 
 namespace nines::raft {
 
 class Flow {
  public:
-  struct Delivery {
-    Message message;
-  };
-  struct Proposal {
-    std::uint32_t index;
-  };
-  using Kernel = sim::Simulation<2, Delivery, Proposal>;
-
   static constexpr Duration delay = 500us;
 
   // `members` replicas; one entry proposed each `interval`.
-  Flow(const Profile& profile, std::uint8_t members, Duration interval) : profile_(profile), kernel_({delay, interval}) {
+  Flow(const Profile& profile, std::uint8_t members, Duration interval) : profile_(profile), interval_(interval), next_proposal_(interval) {
     cores_.reserve(members);
     for (Member m = 0; m < members; ++m) {
       Identity identity;
@@ -34,27 +28,38 @@ class Flow {
     }
     for (Member m = 1; m < members; ++m) cores_[m].begin_as_follower(Instant{}, 1, 0);
     cores_[0].begin_as_leader(Instant{}, 1);
-    kernel_.after(1, sim::make_rank(sim::Class::alarm, 0), Proposal{0});
   }
   Flow(const Flow&) = delete;
   Flow& operator=(const Flow&) = delete;
 
-  void run_until(Instant end) { kernel_.run_until(end, *this); }
+  void run_until(Instant end) {
+    while (true) {
+      const bool delivers = !on_the_way_.empty() && on_the_way_.front().at <= next_proposal_;
+      now_ = delivers ? on_the_way_.front().at : next_proposal_;
+      if (now_ >= end) return;
+      delivers ? deliver() : propose();
+    }
+  }
   std::uint64_t messages() const { return messages_; }  // Delivered so far.
-  std::uint64_t fingerprint() const { return kernel_.fingerprint(); }
   const Core& core(Member m) const { return cores_[m]; }
 
-  void on(Instant now, Proposal proposal, Kernel&) {
-    if (cores_[0].deadline() <= now) step(now, 0, TimedOut{});
-    step(now, 0, Propose{1, 1024});
-    kernel_.after(1, sim::make_rank(sim::Class::alarm, 0), proposal);
-  }
-  void on(Instant now, const Delivery& delivery, Kernel&) {
-    ++messages_;
-    step(now, delivery.message.to, Received{delivery.message});
-  }
-
  private:
+  struct Delivery {
+    Instant at;
+    Message message;
+  };
+
+  void propose() {
+    if (cores_[0].deadline() <= now_) step(now_, 0, TimedOut{});
+    step(now_, 0, Propose{1, 1024});
+    next_proposal_ += interval_;
+  }
+  void deliver() {
+    const Message message = on_the_way_.front().message;
+    on_the_way_.pop_front();
+    ++messages_;
+    step(now_, message.to, Received{message});
+  }
   void step(Instant now, Member m, const Input& input) {
     Core& core = cores_[m];
     core.step(now, input, out_);
@@ -66,11 +71,16 @@ class Flow {
   }
   template <class Messages>
   void send(const Messages& messages) {
-    for (const Message& m : messages) kernel_.after(0, sim::make_rank(sim::Class::arrival, 0, m.to, m.from, m.slot % 16), Delivery{m});
+    for (const Message& m : messages) {
+      SIM_CHECK(!on_the_way_.full(), "too many messages are on their way");
+      on_the_way_.push_back({now_ + delay, m});
+    }
   }
 
   Profile profile_;
-  Kernel kernel_;
+  Duration interval_;
+  Instant now_{}, next_proposal_;
+  boost::circular_buffer<Delivery> on_the_way_ = boost::circular_buffer<Delivery>(4096);
   std::vector<Core> cores_;
   Output out_;
   std::uint64_t messages_ = 0;

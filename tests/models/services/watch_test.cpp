@@ -178,7 +178,7 @@ TEST(Services, AComponentComesAfterThoseItNeedsAndACircleIsNamed) {
   components[1].needs = any_of({component(0)});
   const auto circle = in_order_of_need(components);
   ASSERT_FALSE(circle);
-  EXPECT_NE(circle.error()[0].what.find("a needs c needs b needs a"), std::string::npos) << circle.error()[0].what;
+  EXPECT_NE(circle.error()[0].what.text.find("a needs c needs b needs a"), std::string::npos) << circle.error()[0].what;
 }
 
 // What runs beside the brokers moves nothing in them.

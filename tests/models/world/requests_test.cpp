@@ -12,6 +12,7 @@
 #include "sim/commands/fuzz/dice.hpp"
 #include "sim/engine/cluster/simulate.hpp"
 #include "tests/support/worlds.hpp"
+#include "models/clients/response.hpp"
 
 namespace nines::world {
 namespace requests_test {
@@ -54,7 +55,10 @@ TEST(FailedCommands, AreThoseOfTheClientsThatWaitAtASilentServer) {
       options.script = {{.at = 1min, .mode = fault, .on = {options.topology.nodes[options.brokers[3].node.index()].name}, .duration = length}};
       const double expected_s = by_client_s(fault == "pause" ? 15s : 0s);
       EXPECT_NEAR(failed_s(options), expected_s / 4, 1e-3) << fault << ", seed " << seed;
-      EXPECT_NEAR(rules.lost_s({length, fault == "pause"}), expected_s, 4e-3) << fault << ", seed " << seed;
+      using enum clients::Disruption::Kind;
+      clients::Response response;
+      respond(rules, {fault == "pause" ? server_frozen : server_silent, length}, 0ns, response);
+      EXPECT_NEAR(losses_in(response).failed_s, expected_s, 4e-3) << fault << ", seed " << seed;
     }
   }
 }

@@ -19,13 +19,13 @@ TEST(Output, ATextIsReadWholeUpToTheLimitAndOneByteBeyond) {
   EXPECT_EQ(read_text(path.string(), 1'000)->size(), 1'001u);  // One byte more than the limit shows that the text was cut.
   std::filesystem::remove(path);
   ASSERT_FALSE(read_text(path.string(), 1'000).has_value());
-  EXPECT_NE(read_text(path.string(), 1'000).error().front().what.find("No such file"), std::string::npos);
+  EXPECT_NE(read_text(path.string(), 1'000).error().front().what.text.find("No such file"), std::string::npos);
 }
 
 TEST(Output, ADirectoryIsNoText) {
   const auto text = read_text(std::filesystem::temp_directory_path().string(), 1'000);
   ASSERT_FALSE(text.has_value());
-  EXPECT_NE(text.error().front().what.find("is a directory"), std::string::npos);
+  EXPECT_NE(text.error().front().what.text.find("is a directory"), std::string::npos);
 }
 
 }  // namespace output_test

@@ -48,13 +48,13 @@ TEST(CostlyGaps, OfSuchGroupsAreSolvedAndAShortSimulationSaysSo) {
   const Scenario scenario = three_nodes("profile: cockroachdb, partitions: 6, load: {appends: 1/s}", fault("crash", "node", "stop", 4, "1min"));
   const Evaluation solved = Evaluator().evaluate(scenario, {.method = Request::Method::automatic});
   EXPECT_EQ(solved.method(), Request::Method::exact);
-  EXPECT_TRUE(solved.report().raised.empty());
+  EXPECT_TRUE(solved.report().alarms.empty());
   Scenario for_an_hour = scenario;
   for_an_hour.simulation.years = 1.0 / 8766;
   for_an_hour.simulation.years_given = true;
   const Evaluation simulated = Evaluator().evaluate(for_an_hour, {.method = Request::Method::simulate, .replications = 2});
-  ASSERT_EQ(simulated.report().raised.size(), 1U);
-  EXPECT_EQ(simulated.report().raised.front().kind, analysis::Alarm::Kind::unsolved);
+  ASSERT_EQ(simulated.report().alarms.size(), 1U);
+  EXPECT_EQ(simulated.report().alarms.front().kind, analysis::Alarm::Kind::unsolved);
 }
 
 TEST(CostlyGaps, OfLostPacketsThatKeepUnseatingALeaderAreThoseOfRawRuns) {

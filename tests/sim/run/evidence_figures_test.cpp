@@ -50,7 +50,7 @@ TEST(Lockouts, CountAsDowntimeButNotAsQuorumLossOrFailover) {
     EXPECT_NEAR(minutes_down(inside), 10, 0.5) << word(method);
     EXPECT_NEAR(minutes_down(outside) - minutes_down(inside), 150, method == Method::simulate ? 15 : 0.5) << word(method);
     EXPECT_NEAR(figure(outside, "quorum_loss.cluster.per_year"), 1, 0.05) << word(method);
-    EXPECT_THAT(outside.report().raised, testing::IsEmpty()) << word(method);
+    EXPECT_THAT(outside.report().alarms, testing::IsEmpty()) << word(method);
   }
   EXPECT_EQ(figure(design(1, "clients: outside", entries, Method::simulate), "failover.per_year"), 0);
 }
@@ -132,7 +132,7 @@ TEST(Backbone, ItsCutCostsTheQuorumUnlessOneRegionHasAMajority) {
   for (const std::string& operations : {std::string(), std::string("operations: {failover: {}}")}) {  // A failover cannot join three regions.
     const Evaluation three = design(3, "", cut + operations, Method::simulate);
     EXPECT_NEAR(minutes_down(three), 120, 12) << operations;
-    EXPECT_THAT(three.report().raised, testing::IsEmpty()) << operations;
+    EXPECT_THAT(three.report().alarms, testing::IsEmpty()) << operations;
     EXPECT_NEAR(minutes_down(design(3, "", cut + operations)), 120, 1) << operations;
   }
   EXPECT_LT(minutes_down(design(2, "", cut)), 1);

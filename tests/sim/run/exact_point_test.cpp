@@ -111,7 +111,7 @@ TEST(ExactPoints, WhatTheExactMethodCannotExpressIsAnError) {
   scenario.script.push_back({.at = 1h, .mode = "stop", .on = {"cluster/0"}, .duration = 1h});
   const auto answer = known(scenario, to_world(scenario));
   ASSERT_FALSE(answer);
-  EXPECT_NE(answer.error()[0].what.find("scripted faults"), std::string::npos);
+  EXPECT_NE(answer.error()[0].what.text.find("scripted faults"), std::string::npos);
 }
 
 }  // namespace exact_point_test

@@ -27,7 +27,7 @@ TEST(MachineNotes, AnUnknownTypeRulesTheDesignOut) {
   const std::vector<analysis::Alarm> alarms = unknown_machine_alarms(with_pool({{"type", "t3.smal"}}));
   ASSERT_EQ(alarms.size(), 1U);
   EXPECT_EQ(alarms[0].kind, analysis::Alarm::Kind::unsupported);
-  EXPECT_EQ(alarms[0].parts().fact, "'t3.smal' is not a known machine type, so the figures that need its size or price are missing.");
+  EXPECT_EQ(alarms[0].text.fact, "'t3.smal' is not a known machine type, so the figures that need its size or price are missing.");
   EXPECT_THAT(alarms[0].text, HasSubstr("did you mean 't3.small'?"));
   EXPECT_THAT(alarms[0].text, HasSubstr("'cores', 'memory' and 'price'"));
 }

@@ -9,18 +9,18 @@
 namespace nines::scenarios {
 namespace people_test {
 
-const std::vector<analysis::Cell>* row_of(const analysis::Sheet& sheet, const std::string& what) {
+const std::vector<analysis::Cell>* row_of(const analysis::Table& sheet, const std::string& what) {
   for (const auto& row : sheet.rows)
     if (row[0].text == what) return &row;
   return nullptr;
 }
 
-analysis::Sheet sheet_of(const Scenario& scenario) { return people_sheet(scenario, to_world(scenario)).value(); }
+analysis::Table sheet_of(const Scenario& scenario) { return people_sheet(scenario, to_world(scenario)).value(); }
 
 TEST(People, RepairsAndPlannedWorkAreCountedOverAllElements) {
   Scenario scenario = library("camunda-bare-metal");
   const world::Options world = to_world(scenario);
-  const analysis::Sheet sheet = sheet_of(scenario);
+  const analysis::Table sheet = sheet_of(scenario);
   std::size_t expected = 0;
   for (const auto* modes : {&world.modes, &world.services.modes, &world.services.exporter_modes})
     for (const failure::Mode& mode : *modes)
@@ -39,7 +39,7 @@ TEST(People, RepairsAndPlannedWorkAreCountedOverAllElements) {
 }
 
 TEST(People, ProceduresHaveTheirStepsAndAreAsFrequentAsTheirCauses) {
-  const analysis::Sheet failover = sheet_of(library("camunda-two-regions-failover"));
+  const analysis::Table failover = sheet_of(library("camunda-two-regions-failover"));
   const auto* over = row_of(failover, "failover");
   const auto* back = row_of(failover, "failback");
   ASSERT_NE(over, nullptr);
@@ -48,7 +48,7 @@ TEST(People, ProceduresHaveTheirStepsAndAreAsFrequentAsTheirCauses) {
   EXPECT_EQ((*over)[5].text, "4");
   EXPECT_EQ((*back)[3].value, 35 * 60);
   EXPECT_GT((*over)[2].value.value(), 0);
-  const analysis::Sheet backups = sheet_of(library("camunda-single-node-backups"));
+  const analysis::Table backups = sheet_of(library("camunda-single-node-backups"));
   const auto* restore = row_of(backups, "restore");
   ASSERT_NE(restore, nullptr);
   // The backup holds 3.39 GiB: the state, and one hour of log with 23.2 KiB for each of 30 process instances a second.

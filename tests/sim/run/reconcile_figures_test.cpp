@@ -18,7 +18,7 @@ std::vector<analysis::Alarm> disagreements(const Scenario& simulated, const Scen
   const auto plan = std::make_shared<const world::Plan>(world);
   Tally tally(simulated, world, promised_levels(simulated, world));
   for (std::uint64_t r = 0; r < 100; ++r) tally.add(world::simulate(plan, 1, r));
-  std::vector<analysis::Alarm> alarms = tally.report(Known(solved, other), {}).raised;
+  std::vector<analysis::Alarm> alarms = tally.report(Known(solved, other), {}).alarms;
   std::erase_if(alarms, [](const analysis::Alarm& alarm) { return alarm.kind != analysis::Alarm::Kind::methods_disagree; });
   return alarms;
 }

@@ -20,7 +20,7 @@ TEST(Reconcile, ASolvedRateReplacesACountThatChanceExplains) {
   for (const double losses : {0, 2, 6}) {
     const analysis::Report report = reconciled(losses, 0.02);
     EXPECT_EQ(report.metrics.front().value, 0.02);
-    EXPECT_THAT(report.raised, testing::IsEmpty());
+    EXPECT_THAT(report.alarms, testing::IsEmpty());
   }
 }
 
@@ -28,9 +28,9 @@ TEST(Reconcile, ADisagreementInEitherDirectionRaisesAnAlarm) {
   for (const double solved : {3.0, 1e-5}) {
     const analysis::Report report = reconciled(4, solved);
     EXPECT_EQ(report.metrics.front().value, 0.04);
-    ASSERT_EQ(report.raised.size(), 1u);
-    EXPECT_EQ(report.raised.front().kind, analysis::Alarm::Kind::methods_disagree);
-    EXPECT_EQ(report.raised.front().cluster, "orders");
+    ASSERT_EQ(report.alarms.size(), 1u);
+    EXPECT_EQ(report.alarms.front().kind, analysis::Alarm::Kind::methods_disagree);
+    EXPECT_EQ(report.alarms.front().cluster, "orders");
   }
 }
 

@@ -25,7 +25,7 @@ cluster: {profile: etcd-3.5, brokers: 3, replication: 3, load: {appends: 30/s, s
   question.provenance.seed = 1;
   const Answer simulated = answer(question);
   ASSERT_FALSE(simulated.report.alarms.empty());
-  EXPECT_NE(simulated.report.alarms.front().find("The cluster is unstable"), std::string::npos);
+  EXPECT_NE(simulated.report.alarms.front().text.text.find("The cluster is unstable"), std::string::npos);
   // A simulation of 0.03 years with another seed found 4,567 leader changes a year, with a 95 % interval of 3,807 to 5,430.
   for (const analysis::Metric& metric : simulated.report.metrics) {
     if (metric.name != "failover.per_year") continue;

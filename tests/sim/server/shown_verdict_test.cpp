@@ -13,8 +13,8 @@ TEST(ShownVerdict, ShowsTheFactOfEachAlarmOnceAndNoHint) {
     analysis::Report report;
     report.subject.clusters.emplace_back().words.has_own_sites = has_own_sites;
     const Wording obstacle = "The zone St. Gallen is full." + as_detail(" Its pool 'fast' stops.") + as_hint(" Raise disk.size.");
-    raise_alarm(worded_alarm(Alarm::Kind::cannot_work, {}, obstacle), report);
-    raise_alarm(worded_alarm(Alarm::Kind::unpinned, {}, "The zone 'a' decides." + as_hint(" Write 'spread: zone'.")), report);
+    raise_alarm(analysis::Alarm{Alarm::Kind::cannot_work, {}, obstacle}, report);
+    raise_alarm(analysis::Alarm{Alarm::Kind::unpinned, {}, "The zone 'a' decides." + as_hint(" Write 'spread: zone'.")}, report);
 
     const ShownVerdict shown = shown_verdict(report, analysis::short_answer(report));
     EXPECT_EQ(shown.words, "The zone St. Gallen is full. Its pool 'fast' stops.");

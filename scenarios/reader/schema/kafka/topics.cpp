@@ -114,19 +114,6 @@ double tiered_bytes(const Cluster& cluster) {
   return log_bytes_per_s(cluster.load) * mean_over_partitions_s(cluster, tiered);
 }
 
-std::optional<Cluster> with_tiered_storage(Cluster cluster, Duration local_retention) {
-  Product product = product_of(cluster);
-  if (!product.in_sync || tiered_bytes(cluster) > 0) return std::nullopt;
-  const auto put = [&](auto& target) {
-    target.is_tiered = true;
-    target.local_retention = local_retention;
-  };
-  put(*product.in_sync);
-  std::ranges::for_each(cluster.topics, put);
-  cluster.product = std::make_shared<const Product>(std::move(product));
-  return cluster;
-}
-
 int least_partitions(const Cluster& running) {
   return product_of(running).has_topics() ? running.partitions : 1;
 }

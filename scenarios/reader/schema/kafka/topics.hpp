@@ -33,8 +33,6 @@ Duration retained(const Cluster& cluster, const Topic& topic);
 double mean_retained_s(const Cluster& cluster);  // Over the partitions, each weighted by its load.
 double mean_readable_s(const Cluster& cluster);  // The same with the object storage.
 double tiered_bytes(const Cluster& cluster);     // In the object storage.
-// Absent if the product has no tiered storage, or if the cluster uses it already.
-std::optional<Cluster> with_tiered_storage(Cluster cluster, Duration local_retention);
 
 int least_partitions(const Cluster& running);  // A topic cannot shrink.
 

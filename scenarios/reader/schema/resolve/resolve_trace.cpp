@@ -64,9 +64,8 @@ Result<void> choose_scope(const IncidentLog& log, Trace& trace, Scenario& scenar
   const std::string name_column = proposed_element(SettingStyle::key, "NAME");
   if (!trace.is_scope_given && !failure::is_cut(trace.effect)) {
     trace.scope = failure::Scope::cluster;
-    scenario.warnings.push_back(
-        worded_error(trace.place, "the log names no elements, so each record hits the whole cluster" +
-                                      as_hint(". Confirm that with 'scope: cluster', or name the column of the elements with " + name_column)));
+    scenario.warnings.push_back(Error{trace.place, "the log names no elements, so each record hits the whole cluster" +
+                                                       as_hint(". Confirm that with 'scope: cluster', or name the column of the elements with " + name_column)});
   }
   const std::size_t elements = names_of(scenario, trace.scope).size();
   if (elements == 1) return {};
@@ -149,7 +148,7 @@ Result<std::vector<IncidentRecord>> replayed_records(const IncidentLog& log, con
 
 // Warns where a replay gives another downtime than the log has.
 void warn_of_replay(const IncidentLog& log, const Trace& trace, Scenario& scenario) {
-  const auto warn = [&](const Wording& what) { scenario.warnings.push_back(worded_error(trace.place, what)); };
+  const auto warn = [&](const Wording& what) { scenario.warnings.push_back({trace.place, what}); };
   const auto count = [&](const auto& matches) { return static_cast<std::size_t>(std::count_if(trace.faults.begin(), trace.faults.end(), matches)); };
   if (!trace.window && !log.coverage.window)
     warn(fmt::format(

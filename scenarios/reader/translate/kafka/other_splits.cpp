@@ -29,7 +29,7 @@ analysis::Alarm split_alarm(const Scenario& scenario, const Cluster& cluster, co
   const std::string prefix = scenario.clusters.size() > 1 ? analysis::plain(cluster.name) + ": " : "";
   const Wording words = prefix + "If the load is split evenly over the partitions (assumed), " + finding +
                         '.' + as_hint(" Set the 'throughput' of each topic.");
-  analysis::Alarm alarm = worded_alarm(analysis::Alarm::Kind::conditional, cluster.name, words, {subject});
+  analysis::Alarm alarm = analysis::Alarm{analysis::Alarm::Kind::conditional, cluster.name, words, {subject}};
   alarm.limits = {{"an even split", margin}};
   return alarm;
 }

@@ -1,7 +1,7 @@
 // The first screen of an advice: the board, and the verdict and cost of the choice.
 #pragma once
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/advise/advice.hpp"
 
 namespace nines::scenarios {

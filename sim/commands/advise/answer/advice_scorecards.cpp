@@ -129,7 +129,7 @@ analysis::Metrics scorecard_metrics(const Candidate& design, const Needs& needs)
   return metrics;
 }
 
-analysis::Sheet options_sheet(const Advice& advice) {
+analysis::Table options_sheet(const Advice& advice) {
   std::vector<analysis::NamedScorecard> options{{advice.alternatives.front().title + " (advised)", scorecard_of_choice(advice).card}};
   const auto add = [&](const std::string& title, const Candidate& design, const analysis::DesignVerdict& verdict) {
     if (std::ranges::find(options, title, &analysis::NamedScorecard::name) != options.end()) return;
@@ -145,7 +145,7 @@ analysis::Sheet options_sheet(const Advice& advice) {
   for (const Alternative& one : std::span(advice.alternatives).subspan(1)) add(one.title, one.candidate, one.candidate.verdict);
   for (const Reason& reason : advice.reasons)
     if (reason.row && reason.row->design) add(reason.row->title, *reason.row->design, reason.row->verdict);
-  analysis::Sheet sheet{.key = "options",
+  analysis::Table sheet{.key = "options",
                         .title = "The scorecard of each option",
                         .method = "calculated as in 'nines run', except that the availability of the other options comes from the search",
                         .columns = {{"figure", "figure", ""}},

@@ -21,7 +21,7 @@ analysis::NamedScorecard scorecard_of_choice(const Advice& advice);
 analysis::Metrics scorecard_metrics(const Candidate& design, const Needs& needs);
 
 // The scorecards of the choice and of the other designs that the advice names, side by side. Its key is "options".
-analysis::Sheet options_sheet(const Advice& advice);
+analysis::Table options_sheet(const Advice& advice);
 
 // "less safe than 'a standby'. If a region is destroyed, ...". Empty if no alternative that meets the requirements is safer.
 std::string choice_gives_up(const Advice& advice);

@@ -23,9 +23,9 @@ analysis::Cell total_cell(const Candidate& design, const Advice& advice) {
   return std::isfinite(design.total) ? analysis::Cell{analysis::money_said(design.total, advice.currency), design.total} : analysis::Cell{"-"};
 }
 
-analysis::Sheet totals_sheet(const Advice& advice) {
+analysis::Table totals_sheet(const Advice& advice) {
   const std::string unit = advice.currency + "/year";
-  analysis::Sheet sheet{.key = "totals",
+  analysis::Table sheet{.key = "totals",
                         .title = "Annual cost of each option",
                         .method = "failed requests cost " + downtime_cost_said(advice.choice.value().evaluation->scenario()),
                         .columns = {{"option", "option", ""},

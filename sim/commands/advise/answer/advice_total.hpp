@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/advise/advice.hpp"
 
 namespace nines::scenarios {
@@ -13,6 +13,6 @@ namespace nines::scenarios {
 bool has_totals(const Advice& advice);
 std::vector<analysis::AnswerLine> total_lines(const Advice& advice);  // The total of the choice, and where the choice changes.
 analysis::Cell total_cell(const Candidate& design, const Advice& advice);
-analysis::Sheet totals_sheet(const Advice& advice);  // The choice comes first. Its key is "totals".
+analysis::Table totals_sheet(const Advice& advice);  // The choice comes first. Its key is "totals".
 
 }  // namespace nines::scenarios

@@ -150,10 +150,10 @@ void add_stated_figures(Advice& advice) {
                                .scenario = one.scenario});
 }
 
-analysis::Sheet claims_sheet(const Advice& advice) {
+analysis::Table claims_sheet(const Advice& advice) {
   constexpr std::array kinds{"load_limit", "reserve", "peak_limit", "fault_limit", "promise",
                              "break_even", "option",  "recovery",   "saving"};
-  analysis::Sheet sheet{.key = "claims",
+  analysis::Table sheet{.key = "claims",
                         .title = {},
                         .method =
                             "you can check each claim with 'nines run'; limits are found by bisection and "

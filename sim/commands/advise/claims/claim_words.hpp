@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/advise/advice.hpp"
 
 namespace nines::scenarios {
@@ -19,6 +19,6 @@ analysis::AnswerLine reserves_line(const Advice& advice);
 
 // Adds the claims that only repeat figures of the advice: the promise, recovery times and the bills of the options.
 void add_stated_figures(Advice& advice);
-analysis::Sheet claims_sheet(const Advice& advice);
+analysis::Table claims_sheet(const Advice& advice);
 
 }  // namespace nines::scenarios

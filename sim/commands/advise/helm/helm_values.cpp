@@ -161,7 +161,7 @@ void ask_for_promotion(const HelmDesign& design, HelmFile& file) {
 // Where a design comes from, for the first lines of its values.
 struct HelmOrigin {
   std::string command, design;
-  std::vector<std::string> missed{}, notes{};
+  std::vector<Wording> missed{}, notes{};
   bool has_own_settings = true;  // The user wrote its scenario.
 };
 

@@ -141,8 +141,8 @@ std::vector<std::string> plan_warnings(const Advice& advice) {
   return all;
 }
 
-analysis::Sheet plan_sheet(const Advice& advice) {
-  analysis::Sheet sheet{
+analysis::Table plan_sheet(const Advice& advice) {
+  analysis::Table sheet{
       .key = "plan",
       .title = {},
       .method =

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/advise/advice.hpp"
 
 namespace nines::scenarios {
@@ -16,6 +16,6 @@ analysis::AnswerLine next_step_line(const Advice& advice);
 analysis::AnswerLine yearly_bills_line(const Advice& advice);
 std::vector<analysis::AnswerLine> year_lines(const Advice& advice);
 std::vector<std::string> plan_warnings(const Advice& advice);
-analysis::Sheet plan_sheet(const Advice& advice);
+analysis::Table plan_sheet(const Advice& advice);
 
 }  // namespace nines::scenarios

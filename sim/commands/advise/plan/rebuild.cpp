@@ -175,7 +175,7 @@ analysis::AnswerLine rebuild_line(const Advice& advice) {
   }
   if (advice.tiered && time_of(choice) > working_day)
     words = words + fmt::format(" With tiered storage, a rebuild takes {}.", said(time_of(*advice.tiered)));
-  return analysis::worded_line("Rebuild", words);
+  return {"Rebuild", words};
 }
 
 analysis::AnswerLine tiered_storage_line(const Advice& advice) {

@@ -52,8 +52,8 @@ Unjudged unjudged_of(const FileChange& change) {
           .word = change.word};
 }
 
-analysis::Sheet sheet_of(const std::vector<FileChange>& changes) {
-  analysis::Sheet sheet;
+analysis::Table sheet_of(const std::vector<FileChange>& changes) {
+  analysis::Table sheet;
   sheet.key = "file_changes";
   sheet.title = changes.empty() ? "" : "Every difference between the files";
   sheet.shown = 1000;

@@ -10,7 +10,7 @@ namespace nines::scenarios {
 
 Check check_of_harm(const FileChange& change, const GateRules& rules);  // It fails unless it is confirmed.
 Unjudged unjudged_of(const FileChange& change);
-analysis::Sheet sheet_of(const std::vector<FileChange>& changes);
+analysis::Table sheet_of(const std::vector<FileChange>& changes);
 
 Caution caution_of(const GateRules& rules);
 

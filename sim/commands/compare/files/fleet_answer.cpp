@@ -31,9 +31,9 @@ std::string result_of_member(const Gated& gated) {
 }
 
 // Adds the rows of `part` to the table with the same key, with the file in a further column.
-void add_rows_of_file(const std::string& path, const analysis::Sheet& part,
-                      std::vector<analysis::Sheet>& sheets) {
-  auto whole = std::ranges::find(sheets, part.key, &analysis::Sheet::key);
+void add_rows_of_file(const std::string& path, const analysis::Table& part,
+                      std::vector<analysis::Table>& sheets) {
+  auto whole = std::ranges::find(sheets, part.key, &analysis::Table::key);
   if (whole == sheets.end()) {
     whole = sheets.insert(sheets.end(), part);
     whole->rows.clear();
@@ -152,16 +152,16 @@ analysis::Book FleetAnswer::book() const {
   if (const std::size_t clusters = members_.size() - stray_files_ - regrouped_files_; clusters > 0)
     book.answer.sentences = {
         fmt::format("{}; {} unchanged.", analysis::number_of(clusters, "cluster", "clusters"), unchanged)};
-  analysis::AnswerTable& table = book.answer.table;
-  table.headings = {{"File"}, {"Change"}, {"Result"}};
+  analysis::Table& table = book.answer.table;
+  table = analysis::answer_table({"File", "Change", "Result"});
   for (const auto& [path, action, sentence, own] : members_) {
-    analysis::Sheet row;
+    analysis::Table row;
     row.key = "files";
     row.columns = {{"change", "", ""}, {"verdict", "", ""}, {"answer", "", ""}};
     row.rows.push_back({{action}, {verdict_key(analysis::worst(own.gates))}, {sentence}});
-    for (const analysis::Sheet& sheet : {row, gates_sheet(own.gates), unjudged_sheet(own)})
+    for (const analysis::Table& sheet : {row, gates_sheet(own.gates), unjudged_sheet(own)})
       add_rows_of_file(path, sheet, book.sheets);
-    for (const analysis::Sheet& sheet : own.sheets)
+    for (const analysis::Table& sheet : own.sheets)
       if (sheet.key == "file_changes" || sheet.key == "changed_settings")
         add_rows_of_file(path, sheet, book.sheets);
     if (action == not_changed) continue;

@@ -226,7 +226,7 @@ std::vector<std::string> deciding_keys(const analysis::Report& report, const Sce
     for (const Cluster& cluster : scenario.clusters) add_listed_keys(row.remedies, scenario, cluster, all);
     if (line.metric != analysis::named::uptime_all) add_new_key("expect", all);
   }
-  std::ranges::for_each(report.raised, add_for);
+  std::ranges::for_each(report.alarms, add_for);
   return all;
 }
 

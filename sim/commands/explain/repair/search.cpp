@@ -105,7 +105,7 @@ class RepairSearch {
  public:
   RepairSearch(const Source& source, const analysis::Report& report) : source_(source) {
     using enum analysis::Alarm::Kind;
-    for (const analysis::Alarm& alarm : report.raised) {
+    for (const analysis::Alarm& alarm : report.alarms) {
       first_subjects_.insert(alarm.subjects.begin(), alarm.subjects.end());
       needs_reserve_ = needs_reserve_ || alarm.kind == too_small || alarm.kind == often_overloaded;
     }

@@ -15,6 +15,7 @@
 #include "scenarios/reader/schema/product_rules.hpp"
 #include "sim/commands/incident/incident_changes.hpp"
 #include "sim/commands/incident/incident_programs.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -45,8 +45,8 @@ std::vector<SharePoint> curves_of(const DrillForecast& forecast, const Observati
   return all;
 }
 
-analysis::Sheet curves_sheet(const std::vector<SharePoint>& curves) {
-  analysis::Sheet sheet{.key = "curves",
+analysis::Table curves_sheet(const std::vector<SharePoint>& curves) {
+  analysis::Table sheet{.key = "curves",
                         .title = "Share of requests that fail or wait",
                         .method = "by send time; the prediction is the mean of all simulation runs",
                         .columns = {{"from_s", "seconds after the fault", "s"},
@@ -64,7 +64,7 @@ analysis::Sheet curves_sheet(const std::vector<SharePoint>& curves) {
   return sheet;
 }
 
-analysis::Sheet drill_figures(const Expected& expected, const Observation& seen) {
+analysis::Table drill_figures(const Expected& expected, const Observation& seen) {
   const auto row = [&](const char* name, const ExpectedTime& time, double observed_s) {
     return std::vector<analysis::Cell>{
         {name},
@@ -93,12 +93,12 @@ DrillAnswer with_forecast(const std::string& title, const DrillForecast& forecas
       .curves = curves_of(forecast, seen, std::max(expected.recovery.high_s, seen.figures.recovery_s)),
       .recovery = expected.recovery};
   all.book.title = all.book.answer.title = title;
-  all.book.answer.table = {
-      .headings = {{""}, {"Recovery"}, {"Lost time"}},
-      .rows = {{"Predicted", expected_said(expected.recovery), expected_said(expected.lost)}},
-      .notes = {fmt::format("Lost time is the share of requests that fail or wait, multiplied by how long "
-                            "that lasts. The ranges allow for {}, random election times and model error.",
-                            analysis::number_of(seen.sampling.clients, "client", "clients"))}};
+  analysis::Table& table = all.book.answer.table = analysis::answer_table({"", "Recovery", "Lost time"});
+  table.rows.push_back({"Predicted", expected_said(expected.recovery), expected_said(expected.lost)});
+  table.notes = {
+      fmt::format("Lost time is the share of requests that fail or wait, multiplied by how long "
+                  "that lasts. The ranges allow for {}, random election times and model error.",
+                  analysis::number_of(seen.sampling.clients, "client", "clients"))};
   all.book.sheets = {curves_sheet(all.curves), drill_figures(expected, seen)};
   return all;
 }
@@ -126,7 +126,7 @@ void add_fits(const Source& source, const Drill& drill, const DrillForecast& for
                                                   "the fault. Run a longer drill to measure the timer"});
     return;
   }
-  analysis::Sheet sheet{
+  analysis::Table sheet{
       .key = "fits",
       .title = {},
       .method = "found by bisection; each setting on its own makes the forecast agree with the log",
@@ -181,7 +181,8 @@ DrillAnswer planned_drill(const Scenario& scenario, const Drill& drill, const Dr
                           const Sampling& sampling) {
   DrillAnswer all = with_forecast("Drill for " + drill_title(scenario, drill), forecast,
                                   forecast.expected(sampling), {.sampling = sampling});
-  all.book.answer.alarms = drill_dangers(scenario, drill, forecast);
+  for (const std::string& danger : drill_dangers(scenario, drill, forecast))
+    all.book.answer.alarms.emplace_back(danger);
   all.book.answer.sentences = {all.recovery.median_s > 0 ? "The clients should recover after " +
                                                                analysis::said(all.recovery.median_s) + " s."
                                                          : "The clients should not notice the fault."};

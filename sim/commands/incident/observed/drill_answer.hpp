@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "sim/commands/incident/observed/agreement.hpp"
 
 namespace nines::scenarios {

@@ -7,6 +7,7 @@
 #include "analysis/report/layout.hpp"
 #include "models/world/site.hpp"
 #include "sim/commands/incident/observed/drill_steps.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {

@@ -37,9 +37,9 @@ std::string html_element(const char* tag, const std::string& text) {
   return fmt::format("<{0}>{1}</{0}>", tag, safe);
 }
 
-std::string html_row(const std::vector<std::string>& cells, const char* tag = "td") {
-  std::string row = "<tr>" + html_element(cells.front().empty() ? "td" : "th", cells.front());
-  for (std::size_t c = 1; c < cells.size(); ++c) row += html_element(tag, cells[c]);
+std::string html_row(const analysis::TableRow& cells, const char* tag = "td") {
+  std::string row = "<tr>" + html_element(cells.front().text.empty() ? "td" : "th", cells.front().text);
+  for (std::size_t c = 1; c < cells.size(); ++c) row += html_element(tag, cells[c].text);
   return row + "</tr>\n";
 }
 
@@ -99,11 +99,11 @@ std::string drill_page(const DrillAnswer& answer) {
   std::string page = drill_head + html_element("title", words.title) + "</head><body><main>\n" +
                      html_element("p", words.title);
   for (const std::string& alarm : words.alarms) page += html_element("p", "Warning. " + alarm);
-  for (const std::string& one : words.sentences)
+  for (const Wording& one : words.sentences)
     page += html_element(&one == &words.sentences.front() ? "h1" : "p", one);
   page += "\n<figure tabindex=\"0\">" + ShareChart(answer).svg() + "</figure>\n<table>";
-  page += html_row({"", words.table.headings[1].title, words.table.headings[2].title}, "th");
-  for (const std::vector<std::string>& row : words.table.rows) page += html_row(row);
+  page += html_row({"", words.table.columns[1].title, words.table.columns[2].title}, "th");
+  for (const analysis::TableRow& row : words.table.rows) page += html_row(row);
   page += "</table>" + html_element("p", words.table.notes.front()) + "<table>";
   for (const analysis::AnswerLine& line : words.lines) page += html_row({line.figure, line.words});
   page += "</table><details><summary>The curves as a table</summary><table>" +

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "analysis/report/sheets.hpp"
+#include "analysis/report/book.hpp"
 #include "scenarios/reader/logs/incident_log.hpp"
 #include "sim/commands/incident/observed/agreement.hpp"
 #include "sim/run/source/source.hpp"

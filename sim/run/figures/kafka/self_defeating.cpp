@@ -187,8 +187,10 @@ std::vector<analysis::Alarm> self_defeating_alarms(const Scenario& scenario, con
         scenario.clusters.size() > 1 ? analysis::plain(design.cluster.name) + ": " : "";
     for (const SelfDefeat& rule : self_defeats)
       if (const auto sentence = rule.sentence(design))
-        alarms.push_back(unless_unread(worded_alarm(analysis::Alarm::Kind::self_defeating,
-                                                    design.cluster.name, prefix + *sentence, {rule.subject}),
+        alarms.push_back(unless_unread(analysis::Alarm{analysis::Alarm::Kind::self_defeating,
+                                                       design.cluster.name,
+                                                       prefix + *sentence,
+                                                       {rule.subject}},
                                        scenario));
   }
   return alarms;

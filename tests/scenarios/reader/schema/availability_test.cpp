@@ -38,9 +38,9 @@ TEST(Availability, StandsForTheRateOrTheDuration) {
 }
 
 TEST(Availability, IsRefusedWhereItSaysTooMuchOrTooLittle) {
-  EXPECT_NE(with("f: {scope: node, effect: stop, availability: 99%, rate: 1/year, duration: 1h}").error().front().what.find("Remove one of the three"),
+  EXPECT_NE(with("f: {scope: node, effect: stop, availability: 99%, rate: 1/year, duration: 1h}").error().front().what.text.find("Remove one of the three"),
             std::string::npos);
-  EXPECT_NE(with("f: {scope: node, effect: stop, availability: 99%}").error().front().what.find("needs rate or duration"), std::string::npos);
+  EXPECT_NE(with("f: {scope: node, effect: stop, availability: 99%}").error().front().what.text.find("needs rate or duration"), std::string::npos);
   EXPECT_FALSE(with("zone-outage: {availability: 100%}"));
   EXPECT_FALSE(with("zone-outage: {availability: 0%}"));
 }

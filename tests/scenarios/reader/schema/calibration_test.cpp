@@ -69,7 +69,7 @@ const Explanation& explanation(const Scenario& scenario, const std::string& path
 }
 
 bool is_warned(const Scenario& scenario, const std::string& of) {
-  return std::any_of(scenario.warnings.begin(), scenario.warnings.end(), [&](const Error& one) { return one.what.find(of) != std::string::npos; });
+  return std::any_of(scenario.warnings.begin(), scenario.warnings.end(), [&](const Error& one) { return one.what.text.find(of) != std::string::npos; });
 }
 
 analysis::CpuFit zeebes_fit(double speed = 1, int brokers = 3, bool exporting = true) {

@@ -17,7 +17,7 @@ std::ptrdiff_t warnings_of(const std::string& profile) {
   const auto scenario = read_scenario(text, "one_way.yaml", catalogs());
   if (!scenario) return -1;
   EXPECT_EQ(scenario->faults.back().effect, failure::Effect::cut_one_way);
-  return std::count_if(scenario->warnings.begin(), scenario->warnings.end(), [](const auto& each) { return each.what.starts_with(warning); });
+  return std::count_if(scenario->warnings.begin(), scenario->warnings.end(), [](const auto& each) { return each.what.text.starts_with(warning); });
 }
 
 TEST(OneWayCutInAScenario, IsWarnedOfWhereItMayBringOneElectionAfterTheOther) {

@@ -363,7 +363,7 @@ TEST(Scenario, RulesThatTheWorldDoesNotSimulateYetAreWarnedOf) {
   EXPECT_EQ(scenario.clusters[0].profile.quiesce_after, 20s);
   const Errors of_kraft = with_profile("kafka-kraft-4", "replication: push").warnings;
   ASSERT_EQ(of_kraft.size(), 1u);
-  EXPECT_TRUE(of_kraft[0].what.starts_with("KRaft has one Raft group, not 3")) << "only the partitions are warned of";
+  EXPECT_TRUE(of_kraft[0].what.text.starts_with("KRaft has one Raft group, not 3")) << "only the partitions are warned of";
   EXPECT_EQ(explanation(scenario, "cluster.raft.leaderGoneAfter")->value, "6s");
 }
 
@@ -404,7 +404,7 @@ TEST(Scenario, PrioritiesCanBeTurnedOffAlone) {
   const Scenario alone = with_profile("zeebe-8.9", "priorityElection: false");
   EXPECT_FALSE(alone.clusters[0].profile.priority_election);
   ASSERT_EQ(alone.warnings.size(), 1u);
-  EXPECT_EQ(alone.warnings[0].what.substr(0, 56), "with a fixed timeout and no priorities, all members time");
+  EXPECT_EQ(alone.warnings[0].what.text.substr(0, 56), "with a fixed timeout and no priorities, all members time");
   EXPECT_TRUE(with_profile("zeebe-8.9", "priorityElection: false, timeoutLaw: uniform, electionTimeoutMax: 5s").warnings.empty());
 }
 
@@ -482,7 +482,7 @@ TEST(Scenario, WhatIsProbablyNotMeantIsWarnedOf) {
     std::string text = three_zones(more);
     if (!what.empty()) text.replace(text.find(what), what.size(), with);
     const Scenario scenario = read(text);
-    return scenario.warnings.empty() ? std::string("none") : scenario.warnings[0].what;
+    return scenario.warnings.empty() ? std::string("none") : scenario.warnings[0].what.text;
   };
   EXPECT_EQ(warning("", ""), "none");
   EXPECT_EQ(warning("replication: 3", "replication: 2"), "2 replicas tolerate no more failures than 1, which would cost less");
@@ -511,7 +511,7 @@ TEST(Scenario, BrokersOfAZoneAreCountedAsTheyAreSpread) {
     text.replace(text.find("nodes: 3"), 8, "nodes: 6");
     text.replace(text.find("replication: 3"), 14, "replication: " + std::to_string(replicas));
     const auto scenario = read_scenario(text, "file.yaml", catalogs());
-    return scenario ? std::string("fits") : scenario.error()[0].what;
+    return scenario ? std::string("fits") : scenario.error()[0].what.text;
   };
   EXPECT_EQ(share_of_a("zone", 1), "fits");
   EXPECT_EQ(share_of_a("zone", 2), "2 replicas of a partition need as many brokers; us-east-1/a has 1");

@@ -94,13 +94,13 @@ TEST(ServicesOfAScenario, TheManagementClusterIsAnOwnCluster) {
   EXPECT_TRUE(has(names(world.services.capabilities), "manage-clusters"));
   const auto refused = read("{identityProvider: {runs: management}}");
   ASSERT_FALSE(refused);
-  EXPECT_NE(refused.error()[0].what.find("no management cluster with this component"), std::string::npos) << refused.error()[0].what;
+  EXPECT_NE(refused.error()[0].what.text.find("no management cluster with this component"), std::string::npos) << refused.error()[0].what;
 }
 
 TEST(ServicesOfAScenario, WhatMayRunOnceOnlyIsRefusedTwice) {
   const auto twice = read("{optimizeImporter: {replicas: 2}}");
   ASSERT_FALSE(twice);
-  EXPECT_NE(twice.error()[0].what.find("only one"), std::string::npos) << twice.error()[0].what;
+  EXPECT_NE(twice.error()[0].what.text.find("only one"), std::string::npos) << twice.error()[0].what;
   EXPECT_FALSE(read("{}", "", "etcd-3.5")) << "nothing is known of what runs beside etcd";
 }
 
@@ -111,11 +111,11 @@ TEST(ServicesOfACatalogue, ACircleOfNeedsAndUnknownNamesAreErrors) {
                     b = "b: {runs: process, needs: [a], loss: x, source: assumption}";
   const auto circle = read_one("components: {" + a + ", " + b + "}\ncapabilities: {c: {needs: [a], source: assumption}}\n");
   ASSERT_FALSE(circle);
-  EXPECT_NE(circle.error()[0].what.find("a needs b needs a"), std::string::npos) << circle.error()[0].what;
+  EXPECT_NE(circle.error()[0].what.text.find("a needs b needs a"), std::string::npos) << circle.error()[0].what;
   const auto unknown = read_one(
       "components: {a: {runs: process, loss: x, source: assumption}}\ncapabilities: {c: {needs: [{atLeast: 1, of: [aa]}], source: assumption}}\n");
   ASSERT_FALSE(unknown);
-  EXPECT_NE(unknown.error()[0].what.find("no component is called 'aa'"), std::string::npos) << unknown.error()[0].what;
+  EXPECT_NE(unknown.error()[0].what.text.find("no component is called 'aa'"), std::string::npos) << unknown.error()[0].what;
 }
 
 }  // namespace services_test

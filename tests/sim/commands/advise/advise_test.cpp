@@ -22,8 +22,8 @@ TEST(AdviceFor, HasTheFiguresAndAlarmsOfTheFileThatItReturns) {
   EXPECT_EQ(written.scenario().clusters.front().load.process_instances_per_s, 30);
   ASSERT_EQ(advised.book.designs.size(), 1u);
   EXPECT_TRUE(advised.book.designs.front().metrics == written.report().metrics);
-  EXPECT_TRUE(advised.book.designs.front().alarms == written.report().raised);
-  EXPECT_EQ(written.report().raised.at(0).kind, analysis::Alarm::Kind::unsupported);
+  EXPECT_TRUE(advised.book.designs.front().alarms == written.report().alarms);
+  EXPECT_EQ(written.report().alarms.at(0).kind, analysis::Alarm::Kind::unsupported);
 }
 
 TEST(AdviceFor, StopsWheneverItIsInterrupted) {

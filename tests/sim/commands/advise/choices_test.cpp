@@ -121,9 +121,9 @@ TEST(Choices, UseOtherRegionsOfTheSameContinentOrThoseThatAreNamed) {
 
 TEST(Choices, RefuseWhatDoesNotExist) {
   const auto error = [](const Needs& needs) { return choices(needs).error().front().what; };
-  EXPECT_NE(error({.region = "eu-central-1", .machine = "m6i.xlarg"}).find("did you mean 'm6i.xlarge'?"), std::string::npos);
-  EXPECT_NE(error({.region = "eu-central-1", .profile = "camunda-8.99"}).find("there is no profile"), std::string::npos);
-  EXPECT_NE(error({.cloud = "azure", .region = "westus"}).find("westus has one zone, and 3 are needed"), std::string::npos);
+  EXPECT_NE(error({.region = "eu-central-1", .machine = "m6i.xlarg"}).text.find("did you mean 'm6i.xlarge'?"), std::string::npos);
+  EXPECT_NE(error({.region = "eu-central-1", .profile = "camunda-8.99"}).text.find("there is no profile"), std::string::npos);
+  EXPECT_NE(error({.cloud = "azure", .region = "westus"}).text.find("westus has one zone, and 3 are needed"), std::string::npos);
 }
 
 TEST(Choices, AreRestrictedByProperties) {

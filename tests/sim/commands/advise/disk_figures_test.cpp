@@ -28,7 +28,7 @@ TEST(AdvisedDisk, HoldsTheHoursThatTheFileNames) {
     const Scenario scenario = with_disk(gib);
     analysis::Book book;
     add_load(scenario, to_world(scenario), 0, "", book);
-    const auto sheet = std::find_if(book.sheets.begin(), book.sheets.end(), [](const analysis::Sheet& one) { return one.key == "stuck_exporter"; });
+    const auto sheet = std::find_if(book.sheets.begin(), book.sheets.end(), [](const analysis::Table& one) { return one.key == "stuck_exporter"; });
     return sheet == book.sheets.end() ? 0 : sheet->rows.at(0).at(2).value.value() / 3600;
   };
   const int gib = std::stoi(said[1]), hours = std::stoi(said[2]);

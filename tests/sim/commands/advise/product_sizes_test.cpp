@@ -71,7 +71,7 @@ TEST(ProductSizes, TheAdviceForKafkaSizesThreeControllersAndSaysSo) {
   EXPECT_THAT(answer.sentences.at(0), HasSubstr("The closest design has 3 controllers in 3 zones"));
   const auto throughput = std::find_if(answer.lines.begin(), answer.lines.end(), [](const auto& line) { return line.figure == "Throughput"; });
   ASSERT_NE(throughput, answer.lines.end());
-  const std::string carried = throughput->words.substr(0, throughput->words.find(' ')) + "/s";
+  const std::string carried = throughput->words.text.substr(0, throughput->words.text.find(' ')) + "/s";
   EXPECT_THAT(answer.alarms, testing::Contains(HasSubstr("This one comes closest, with " + carried)));
   EXPECT_THAT(answer.alarms, testing::Contains(HasSubstr("It sustains " + carried)));
 }

@@ -39,7 +39,7 @@ TEST(Changes, ItemsOfTwoBillsArePairedByTheirPurpose) {
                                    {"topology.nodePools.brokers.type", "c6i.2xlarge"},
                                    {"topology.nodePools.brokers.nodes", "6"}};
   const Scenario base = library("camunda-three-zones");
-  const analysis::Sheet sheet = bill_difference(base, library("camunda-three-zones", other)).value();
+  const analysis::Table sheet = bill_difference(base, library("camunda-three-zones", other)).value();
   const auto rows_with = [&](const char* words) {
     return std::count_if(sheet.rows.begin(), sheet.rows.end(), [&](const auto& row) {
       return std::any_of(row.begin(), row.end(), [&](const analysis::Cell& cell) { return cell.text.find(words) != std::string::npos; });

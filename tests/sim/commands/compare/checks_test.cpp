@@ -13,6 +13,7 @@
 #include "sim/run/figures/load_answer.hpp"
 #include "sim/run/source/source.hpp"
 #include "tests/support/source_path.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace checks_test {
@@ -41,7 +42,10 @@ class DefaultChecks : public testing::Test {
     report.metrics = durability_of(world);
     LoadAnswer(scenario, world).put_into(report.metrics);
     conclude_report(scenario, world, CostAnswer(scenario), report);
-    return {.name = "shop", .operand = "shop.yaml", .metrics = report.metrics, .scenario = &scenario, .alarms = report.raised, .source = &source};
+    Side side{{"shop", report.metrics, report.alarms}, "shop.yaml"};
+    side.scenario = &scenario;
+    side.source = &source;
+    return side;
   }
 
  private:
@@ -79,7 +83,7 @@ analysis::Metric solved(const std::string& name, double value, const std::string
 analysis::Metric without_interval(const std::string& name, double value) {
   return {.name = name, .value = value, .low = {}, .high = {}, .unit = "1", .method = "closed form", .origin = analysis::Origin::approximated};
 }
-Side of_figures(analysis::Metrics metrics) { return {.name = "made up", .operand = "made-up.json", .metrics = std::move(metrics)}; }
+Side of_figures(analysis::Metrics metrics) { return {{"made up", std::move(metrics)}, "made-up.json"}; }
 
 TEST_F(DefaultChecks, EqualScenariosPassWhateverIsWrongWithThem) {
   const Side broken = side({{"cpu: 2", "cpu: 0.25"}, {"64Gi", "1Gi"}, {"<= 5000", "<= 5"}});
@@ -186,7 +190,7 @@ TEST_F(DefaultChecks, EachRowOfTheTableIsOneLineOf80Columns) {
   }
   analysis::Book book;
   put_verdict(gate(base, head, {}), base, head, book);
-  analysis::AnswerTable table = book.answer.table;
+  analysis::Table table = book.answer.table;
   EXPECT_THAT(table.notes, Contains("The 'Capabilities' check fails for starting process instances and completing jobs. "
                                     "The table shows the values for starting process instances."));
   table.notes.clear();
@@ -284,7 +288,7 @@ TEST_F(DefaultChecks, TheAnswerBeginsWithTheVerdict) {
   EXPECT_THAT(text(passed, {}), StartsWith("Passed: "));
   EXPECT_THAT(text(passed, {}), HasSubstr("Load without a zone"));
   EXPECT_THAT(text(failed, {}), StartsWith("Failed: there is a new alarm (memory)."));
-  EXPECT_THAT(markdown(failed), StartsWith("## Failed: "));
+  EXPECT_THAT(markdown(document_of(failed)), StartsWith("## Failed: "));
   EXPECT_THAT(json(failed), HasSubstr("\"verdict\": \"failed\""));
 }
 

@@ -12,6 +12,7 @@
 #include "scenarios/reader/schema/resources.hpp"
 #include "sim/commands/compare/changes.hpp"
 #include "tests/support/source_path.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace gate_test {
@@ -49,7 +50,7 @@ Scenario edited(const std::string& from, const std::string& to) {
 
 // 200 replications of one year with about half an hour of downtime in each. `more` is added to the downtime of each, in seconds.
 Side side(const std::string& name, double more = 0) {
-  Side out{.name = name, .operand = name + ".yaml", .metrics = {}, .series = {{"cluster", {}, {}}}, .horizon_s = 31'557'600, .seed = 1};
+  Side out{{name}, name + ".yaml", {{"cluster", {}, {}}}, 31'557'600, 1};
   out.signature = DesignSignature{.longest_s = 3600};
   for (int r = 0; r < 200; ++r) out.series[0].down_s.push_back(1800 + 100 * (r % 7) + (more > 0 ? more + r % 3 : 0));
   const double minutes = 35 + more / 60;
@@ -399,7 +400,7 @@ TEST(Gating, TellsARegressionInMarkdown) {
   const Gated gated = gate(base, head, {});
   analysis::Book book{.title = "Compared: base, head", .headline = {}, .sheets = {gates_sheet(gated.gates)}, .notes = {}};
   book.sheets.insert(book.sheets.end(), gated.sheets.begin(), gated.sheets.end());
-  const std::string text = markdown(book);
+  const std::string text = markdown(document_of(book));
   const std::filesystem::path path = source_path("tests/sim/commands/compare/golden/regression.md");
   if (std::getenv("NINES_REGENERATE") != nullptr) std::ofstream(path) << text;
   std::ifstream file(path);

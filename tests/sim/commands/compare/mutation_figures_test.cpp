@@ -132,7 +132,7 @@ std::string fate_of(const Source& base, const Texts& files) {
     return side;
   };
   const Gated gated = gate(side_of(base), side_of(*head), {.tolerances = {}, .policy = Policy::safety, .is_in_place = true});
-  const auto& rows = std::ranges::find(gated.sheets, "file_changes", &analysis::Sheet::key)->rows;
+  const auto& rows = std::ranges::find(gated.sheets, "file_changes", &analysis::Table::key)->rows;
   std::map<std::string, std::size_t> count;
   for (const auto& row : rows) ++count[row.front().text];
   EXPECT_GE(gated.may_matter, count["may_matter"]);

@@ -6,9 +6,15 @@
 #include <gtest/gtest.h>
 
 #include "tests/sim/run/library.hpp"
+#include "sim/commands/explain/variants.hpp"
 
 namespace nines::scenarios {
 namespace against_figures_test {
+
+std::vector<Departure> departures_of(const Scenario& scenario) {
+  Variants variants(Evaluator().evaluate(scenario), {});
+  return departures_of(variants);
+}
 
 const Departure* find(const std::vector<Departure>& all, const std::string& what) {
   const auto found = std::find_if(all.begin(), all.end(), [&](const Departure& one) { return one.what == what; });

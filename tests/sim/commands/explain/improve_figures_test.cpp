@@ -18,7 +18,8 @@ std::vector<Improvement> improvements(const std::string& name, const std::vector
     all.insert(all.end(), more.begin(), more.end());
     return read_scenario(file->text, file->name, embedded_catalogs(), all);
   };
-  return improvements_of(*reread({}), 0, embedded_catalogs(), reread);
+  Variants variants(Evaluator().evaluate(reread({}).value()), {}, reread);
+  return improvements_of(variants, 0, embedded_catalogs());
 }
 
 bool has(const std::vector<Improvement>& all, const std::string& words) {

@@ -58,7 +58,7 @@ TEST(PartialOutage, NamesThePartitionsThatLoseTheirQuorumWithTheSecondFault) {
   EXPECT_THAT(text(book_of(h.played, h.scenario, Readers::people)),
               HasSubstr("At 0:20 into the run, broker cluster/0 crashes. The fault is permanent."));
 
-  const analysis::Sheet outages = outage_sheet(h.played, ""), failures = failure_sheet(h.played, "");
+  const analysis::Table outages = outage_sheet(h.played, ""), failures = failure_sheet(h.played, "");
   EXPECT_NEAR(outages.rows.at(0).at(2).value.value(), 120, 1e-6);
   EXPECT_EQ(outages.rows.at(0).at(3).text, "no quorum");
   EXPECT_EQ(outages.rows.back().at(3).text, "election");

@@ -24,13 +24,13 @@ Played played(const std::string& name, std::vector<failure::ScriptedFault> fault
   return std::move(*out);
 }
 
-std::string told(const analysis::Sheet& sheet) {
+std::string told(const analysis::Table& sheet) {
   std::string all;
   for (const auto& row : sheet.rows) all += row[1].text + '\n';
   return all;
 }
 
-void expect_in_order(const analysis::Sheet& sheet) {
+void expect_in_order(const analysis::Table& sheet) {
   for (std::size_t r = 1; r < sheet.rows.size(); ++r) EXPECT_LE(*sheet.rows[r - 1][0].value, *sheet.rows[r][0].value);
 }
 

@@ -45,7 +45,7 @@ TEST(Designs, AComparisonIsReadFromItsResult) {
     "load": {"rows": []}, "price": {"units": {"cost": "EUR/month"}, "rows": [{"scenario": "a", "cost": 5}]}})");
   ASSERT_TRUE(designs);
   ASSERT_EQ(designs->all.size(), 2U);
-  EXPECT_EQ(designs->answer.sentences, std::vector<std::string>{"a is down less."});
+  EXPECT_EQ(designs->answer.sentences, std::vector<Wording>{"a is down less."});
   ASSERT_EQ(designs->answer.lines.size(), 1U);
   EXPECT_EQ(designs->answer.lines[0].figure, "99.9 %");
   EXPECT_EQ(find(designs->all[0].metrics, analysis::named::cost_month)->unit, "EUR/month");
@@ -57,9 +57,7 @@ TEST(Designs, AComparisonKeepsItsTable) {
     const auto exactly = [](const char* metric, double value, const char* unit) {
       return analysis::Metric{.name = metric, .value = value, .low = value, .high = value, .unit = unit, .method = "exact", .exact = true};
     };
-    return Side{.name = name,
-                .operand = name,
-                .metrics = {exactly(analysis::named::downtime, downtime, "min/year"), exactly(analysis::named::throughput_healthy, 300, "1/s")}};
+    return Side{{name, {exactly(analysis::named::downtime, downtime, "min/year"), exactly(analysis::named::throughput_healthy, 300, "1/s")}}, name};
   };
   analysis::Book book = comparison({side("a", 60), side("b", 90)});
   book.version = "1";

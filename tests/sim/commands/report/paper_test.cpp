@@ -12,6 +12,7 @@
 #include "sim/commands/report/paper_json.hpp"
 #include "sim/commands/report/stored_advice.hpp"
 #include "sim/run/source/source.hpp"
+#include "analysis/report/document.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -36,12 +37,13 @@ cluster: {profile: zeebe-8.9, nodePool: pool, brokers: 3, partitions: 1, replica
     const auto exact = [](const char* metric, double value, const char* unit) {
       return analysis::Metric{.name = metric, .value = value, .low = value, .high = value, .unit = unit, .method = "exact", .exact = true};
     };
-    return sides_.emplace_back(
-        Side{.name = name,
-             .operand = name,
-             .metrics = {exact(analysis::named::cost_month, cost, "USD/month"), exact(analysis::named::downtime, down_minutes, "min/year"),
-                         exact(analysis::named::uptime_all, 1 - down_minutes / 525'960, "1")},
-             .scenario = &scenarios_.back()});
+    Side& side =
+        sides_.emplace_back(Side{{name,
+                                  {exact(analysis::named::cost_month, cost, "USD/month"), exact(analysis::named::downtime, down_minutes, "min/year"),
+                                   exact(analysis::named::uptime_all, 1 - down_minutes / 525'960, "1")}},
+                                 name});
+    side.scenario = &scenarios_.back();
+    return side;
   }
   Paper paper() const { return comparison_paper(sides_, {}); }
   Paper paper_with_answer() const { return comparison_paper(sides_, comparison(sides_).answer); }
@@ -61,17 +63,17 @@ TEST_F(ComparisonPaper, RecommendsTheCheapestDesignThatMeetsItsExpectations) {
   EXPECT_EQ(made.headline, "Recommended: enough, for 300 USD a month");
   EXPECT_THAT(made.options, ElementsAre("enough", "best", "weak"));
   EXPECT_EQ(made.first, 2U);
-  EXPECT_THAT(made.figures.front().cells.back().note, HasSubstr("misses an availability of at least 99.99 % by 7.5 h a year"));
+  EXPECT_THAT(made.figures.front().back().note, HasSubstr("misses an availability of at least 99.99 % by 7.5 h a year"));
 }
 
 TEST_F(ComparisonPaper, KeepsAQuotedNameOfAnAlarmAndPrintsNoHint) {
   const Wording words = "St. Gallen is full; the pool 'fast' stops." + as_detail(" That doubles its costs.") + as_hint(" Buy disks.");
-  add("full", 100, 40, four_nines).alarms = {worded_alarm(analysis::Alarm::Kind::cannot_work, "main", words)};
+  add("full", 100, 40, four_nines).alarms = {analysis::Alarm{analysis::Alarm::Kind::cannot_work, "main", words}};
   add("fine", 300, 40, four_nines);
   const Paper made = paper_with_answer();
   EXPECT_THAT(made.alarms, testing::Contains("full: " + words.fact));
-  EXPECT_EQ(made.figures.front().cells.back().note, "St. Gallen is full; the pool 'fast' stops.");
-  EXPECT_THAT(markdown(made), testing::Not(HasSubstr("Buy disks")));
+  EXPECT_EQ(made.figures.front().back().note, "St. Gallen is full; the pool 'fast' stops.");
+  EXPECT_THAT(markdown(document_of(made)), testing::Not(HasSubstr("Buy disks")));
 }
 
 TEST_F(ComparisonPaper, JudgesADesignWithoutExpectationsByThoseOfAnother) {

@@ -61,11 +61,11 @@ class Swept {
   const Overview& overview() const { return overview_; }
   std::string answer() const { return text(overview_.book("x").answer, 200, analysis::Color::off); }
   Texts column(const std::string& title, const TableChoice& choice = {}) const {
-    const analysis::AnswerTable table = design_table(space_, overview_, each(), choice);
-    const auto heading = std::find_if(table.headings.begin(), table.headings.end(), [&](const auto& one) { return one.title == title; });
+    const analysis::Table table = design_table(space_, overview_, each(), choice);
+    const auto heading = std::find_if(table.columns.begin(), table.columns.end(), [&](const auto& one) { return one.title == title; });
     Texts cells;
     cells.reserve(table.rows.size());
-    for (const Texts& row : table.rows) cells.push_back(row.at(static_cast<std::size_t>(heading - table.headings.begin())));
+    for (const analysis::TableRow& row : table.rows) cells.push_back(row.at(static_cast<std::size_t>(heading - table.columns.begin())).text);
     return cells;
   }
 

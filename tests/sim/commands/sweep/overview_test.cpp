@@ -32,7 +32,7 @@ Row row(std::uint64_t point, double cost, double minutes, double off, const std:
   return out;
 }
 
-std::string cell(const analysis::Sheet& sheet, std::size_t at, const std::string& key) {
+std::string cell(const analysis::Table& sheet, std::size_t at, const std::string& key) {
   for (std::size_t i = 0; i < sheet.columns.size(); ++i)
     if (sheet.columns[i].key == key) return sheet.rows.at(at)[i].text;
   return "no column " + key;
@@ -45,7 +45,7 @@ TEST(Overview, GivesNoPriceToPointsThatAreNotToldApart) {
   overview.add(row(1, 900, 490, 50, "b"));
   overview.add(row(2, 1000, 100, 50, "c"));
   overview.add(row(3, 1100, 110, 50, "d"));
-  const analysis::Sheet front = overview.book("x").sheets.front();
+  const analysis::Table front = overview.book("x").sheets.front();
   ASSERT_EQ(front.key, "front");
   ASSERT_EQ(front.rows.size(), 3u);
   EXPECT_EQ(cell(front, 0, "per_minute"), "-");
@@ -61,7 +61,7 @@ TEST(Overview, TakesOneHistoryForEqual) {
   Overview overview(four_points());
   overview.add(row(0, 400, 500, 50, "a"));
   overview.add(row(1, 900, 500, 50, "a"));
-  const analysis::Sheet front = overview.book("x").sheets.front();
+  const analysis::Table front = overview.book("x").sheets.front();
   EXPECT_EQ(front.rows.size(), 1u);
   EXPECT_TRUE(front.notes.empty());
 }
@@ -74,7 +74,7 @@ TEST(Overview, ListsThePricesUnderTheFirstConditionsOfALargeSweep) {
     const auto size = static_cast<double>(1 + point % 3);
     overview.add(row(point, 400 * size, 600 / size, 1, "a"));
   }
-  const analysis::Sheet front = overview.book("x").sheets.front();
+  const analysis::Table front = overview.book("x").sheets.front();
   EXPECT_EQ(front.rows.size(), 1002U);  // No set of conditions is cut in the middle.
   ASSERT_EQ(front.notes.size(), 1U);
   EXPECT_EQ(front.notes[0],

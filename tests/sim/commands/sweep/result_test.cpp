@@ -68,7 +68,7 @@ std::string shown(const Row& row) {
   Overview overview(one_axis().space());
   overview.add(row);
   const analysis::Book book = overview.book("made up");
-  const analysis::Sheet& best = book.sheets.front();
+  const analysis::Table& best = book.sheets.front();
   for (std::size_t i = 0; i < best.columns.size(); ++i)
     if (best.columns[i].key == "downtime_limits") return best.rows.front()[i].text;
   return {};

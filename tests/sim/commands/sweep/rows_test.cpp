@@ -48,11 +48,11 @@ TEST(Rows, ComeBackAsTheyWere) {
 
 TEST(Rows, AnAlarmKeepsItsFactAndItsSummary) {
   Row row = row_of(1);
-  row.alarms.front().set_words("St. Gallen is unstable." + as_detail(" The pool 'a' is slow.") + as_hint(" Wait."));
+  row.alarms.front().text = "St. Gallen is unstable." + as_detail(" The pool 'a' is slow.") + as_hint(" Wait.");
   RowWriter writer;
   writer.add(row);
   bool good = false;
-  const Wording parts = all_of(writer.take(), good).at(0).alarms.at(0).parts();
+  const Wording parts = all_of(writer.take(), good).at(0).alarms.at(0).text;
   EXPECT_EQ(parts.fact, "St. Gallen is unstable. The pool 'a' is slow.");
   EXPECT_EQ(parts.summary, "St. Gallen is unstable.");
 }

@@ -1,11 +1,12 @@
-#include "analysis/report/detail/answer_table.hpp"
-
+// Fits a table into the width of a terminal.
 #include <algorithm>
+#include <limits>
 #include <numeric>
 #include <set>
 #include <string_view>
 
 #include "analysis/report/layout.hpp"
+#include "analysis/report/table.hpp"
 #include "analysis/report/words.hpp"
 
 namespace nines::analysis {
@@ -13,12 +14,15 @@ namespace {
 
 using CellLines = std::vector<std::string>;
 
+constexpr std::size_t unlimited = std::numeric_limits<std::size_t>::max();
 constexpr std::size_t table_indent = 2;
 constexpr std::size_t narrowest_cell = 16;  // Cells are not wrapped to fewer columns: short lines are hard to read.
 
 CellLines cell_lines(std::string_view cell, std::size_t columns) {
+  std::string all = plain(cell);
+  if (width(all) <= columns) return {all};
+  all = wrapped(all, "", columns);
   CellLines lines;
-  const std::string all = wrapped(plain(cell), "", columns);
   for (std::size_t at = 0; at < all.size(); at = all.find('\n', at) + 1) lines.push_back(all.substr(at, all.find('\n', at) - at));
   return lines;
 }
@@ -35,14 +39,14 @@ struct ColumnCells {
   std::set<std::string> longer;  // The other cells.
 };
 
-std::vector<ColumnCells> cells_by_column(const AnswerTable& table) {
-  std::vector<ColumnCells> columns(table.headings.size());
-  for (const std::vector<std::string>& row : table.rows) {
+std::vector<ColumnCells> cells_by_column(const Table& table) {
+  std::vector<ColumnCells> columns(table.columns.size());
+  for (const TableRow& row : table.rows) {
     for (std::size_t c = 0; c < columns.size(); ++c) {
-      if (const std::size_t own = width(plain(row[c])); own <= narrowest_cell)
+      if (const std::size_t own = width(plain(row[c].text)); own <= narrowest_cell)
         columns[c].unwrapped = std::max(columns[c].unwrapped, own);
       else
-        columns[c].longer.insert(row[c]);
+        columns[c].longer.insert(row[c].text);
     }
   }
   return columns;
@@ -51,34 +55,34 @@ std::vector<ColumnCells> cells_by_column(const AnswerTable& table) {
 // Some columns of a table, with the widths at which they are printed.
 class TablePart {
  public:
-  TablePart(const AnswerTable& table, const std::vector<ColumnCells>& cells, std::vector<std::size_t> columns, std::size_t room)
+  TablePart(const Table& table, const std::vector<ColumnCells>& cells, std::vector<std::size_t> columns, std::size_t room)
       : table_(table), cells_(cells), columns_(std::move(columns)) {
-    constexpr std::size_t unlimited = 1000;
     set_widths(unlimited, unlimited);
-    if (total() > room && table.is_tight) gap_ = 1;
+    if (total() > room && table.fit == Table::Fit::tight) gap_ = 1;
     if (total() > room) set_widths(1, unlimited);
     wraps_cells_ = total() > room;
     for (std::size_t limit = room; total() > room && limit >= narrowest_cell; --limit) set_widths(1, limit);
     if (total() > room) gap_ = 1;
   }
 
-  bool fits(std::size_t room) const { return total() <= room && !(table_.is_long && wraps_cells_); }
+  bool fits(std::size_t room) const { return total() <= room && !(table_.fit == Table::Fit::parts && wraps_cells_); }
   std::size_t total() const { return std::accumulate(widths_.begin(), widths_.end(), gap_ * (widths_.size() - 1) + table_indent); }
 
   std::string text() const {
     std::vector<CellLines> titles, units;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      titles.push_back(cell_lines(table_.headings[columns_[i]].title, widths_[i]));
-      units.push_back({plain(table_.headings[columns_[i]].unit)});
+      titles.push_back(cell_lines(table_.columns[columns_[i]].title, widths_[i]));
+      units.push_back({plain(table_.columns[columns_[i]].subtitle)});
     }
     const std::size_t height = height_of(titles);
     for (CellLines& title : titles) title.insert(title.begin(), height - title.size(), "");
     std::string out = row_text(titles) + row_text(units);
-    for (const std::vector<std::string>& row : table_.rows) {
+    for (const TableRow& row : table_.rows) {
       std::vector<CellLines> cells;
       cells.reserve(columns_.size());
-      for (std::size_t i = 0; i < columns_.size(); ++i) cells.push_back(cell_lines(row[columns_[i]], widths_[i]));
-      out += row_text(cells);
+      for (std::size_t i = 0; i < columns_.size(); ++i) cells.push_back(cell_lines(row[columns_[i]].text, widths_[i]));
+      const std::string lines = row_text(cells);
+      out += lines.empty() ? "\n" : lines;
     }
     return out;
   }
@@ -93,8 +97,8 @@ class TablePart {
   void set_widths(std::size_t title_limit, std::size_t cell_limit) {
     widths_.clear();
     for (const std::size_t column : columns_) {
-      const AnswerTable::Heading& heading = table_.headings[column];
-      std::size_t most = std::max({widest_line(cell_lines(heading.title, title_limit)), width(heading.unit), cells_[column].unwrapped});
+      const Column& head = table_.columns[column];
+      std::size_t most = std::max({widest_line(cell_lines(head.title, title_limit)), width(head.subtitle), cells_[column].unwrapped});
       for (const std::string& cell : cells_[column].longer) most = std::max(most, widest_line(cell_lines(cell, cell_limit)));
       widths_.push_back(most);
     }
@@ -109,7 +113,7 @@ class TablePart {
         const std::string cell = l < cells[i].size() ? cells[i][l] : std::string();
         const std::string blanks(widths_[i] - std::min(widths_[i], width(cell)), ' ');
         line.append(i == 0 ? table_indent : gap_, ' ');
-        line += table_.headings[columns_[i]].align == AnswerTable::Align::right ? blanks + cell : cell + blanks;
+        line += table_.columns[columns_[i]].has_figures() ? blanks + cell : cell + blanks;
       }
       line.resize(line.find_last_not_of(' ') + 1);
       if (!line.empty()) out += line + '\n';
@@ -117,22 +121,22 @@ class TablePart {
     return out;
   }
 
-  const AnswerTable& table_;
+  const Table& table_;
   const std::vector<ColumnCells>& cells_;
   std::vector<std::size_t> columns_, widths_;
   std::size_t gap_ = 2;
   bool wraps_cells_ = false;
 };
 
-std::vector<std::string> printed_parts(const AnswerTable& table, std::size_t columns) {
+std::vector<std::string> printed_parts(const Table& table, std::size_t columns) {
   std::vector<std::string> out;
   const std::vector<ColumnCells> cells = cells_by_column(table);
-  std::size_t next = std::min(table.keys, table.headings.size());
+  std::size_t next = std::min(table.keys, table.columns.size());
   std::vector<std::size_t> keys(next);
   std::iota(keys.begin(), keys.end(), std::size_t{0});
-  while (out.empty() || next < table.headings.size()) {
+  while (out.empty() || next < table.columns.size()) {
     std::vector<std::size_t> part = keys;
-    for (; next < table.headings.size(); ++next) {
+    for (; next < table.columns.size(); ++next) {
       part.push_back(next);
       if (part.size() == keys.size() + 1 || TablePart(table, cells, part, columns).fits(columns)) continue;
       part.pop_back();
@@ -143,62 +147,38 @@ std::vector<std::string> printed_parts(const AnswerTable& table, std::size_t col
   return out;
 }
 
-AnswerTable transposed(const AnswerTable& table) {
-  AnswerTable turned{.headings = std::vector<AnswerTable::Heading>(table.rows.size() + 1)};
-  for (std::size_t c = 0; c < table.headings.size(); ++c) {
-    const AnswerTable::Heading& heading = table.headings[c];
-    std::vector<std::string>& cells = turned.rows.emplace_back(1, heading.unit.empty() ? heading.title : heading.title + ", " + heading.unit);
-    for (const std::vector<std::string>& row : table.rows) cells.push_back(row[c]);
+Table transposed(const Table& table) {
+  Table turned = answer_table(std::vector<std::string>(table.rows.size() + 1));
+  for (std::size_t c = 0; c < table.columns.size(); ++c) {
+    const Column& head = table.columns[c];
+    TableRow& cells = turned.rows.emplace_back(1, head.subtitle.empty() ? head.title : head.title + ", " + head.subtitle);
+    for (const TableRow& row : table.rows) cells.push_back(row[c]);
   }
   return turned;
 }
 
-}  // namespace
-
-std::string text(const AnswerTable& table, std::size_t columns) {
-  if (table.rows.empty()) return {};
+std::string grid_text(const Table& table, std::size_t columns) {
   constexpr std::size_t most_parts = 4;
   std::vector<std::string> parts = printed_parts(table, columns);
   if (parts.size() > std::max(most_parts, table.rows.size()))
     if (std::vector<std::string> turned = printed_parts(transposed(table), columns); turned.size() == 1) parts = std::move(turned);
   std::string out;
-  for (const std::string& part : parts) out += '\n' + part;
-  for (const std::string& note : table.notes) out += wrapped(plain(note), "  ", columns);
+  for (const std::string& part : parts) out += (out.empty() ? "" : "\n") + part;
   return out;
 }
 
-std::string markdown(const AnswerTable& table) {
-  if (table.rows.empty()) return {};
-  std::string out, rule;
-  for (const AnswerTable::Heading& heading : table.headings) {
-    out += "| " + escaped(heading.unit.empty() ? heading.title : heading.title + " (" + heading.unit + ')') + ' ';
-    rule += heading.align == AnswerTable::Align::right ? "|---:" : "|---";
-  }
-  out += "|\n" + rule + "|\n";
-  for (const std::vector<std::string>& row : table.rows) {
-    for (const std::string& cell : row) out += "| " + escaped(cell) + ' ';
-    out += "|\n";
-  }
-  for (const std::string& note : table.notes) out += '\n' + escaped(note) + '\n';
-  return out + '\n';
-}
+}  // namespace
 
-std::vector<std::string> sentences(const AnswerTable& table) {
-  std::vector<std::string> all;
-  for (const std::vector<std::string>& row : table.rows) {
-    std::string& sentence = all.emplace_back();
-    for (std::size_t c = 0; c < row.size(); ++c) {
-      if (row[c].empty()) continue;
-      const AnswerTable::Heading& heading = table.headings[c];
-      // If the first column has no heading, its cells are labels.
-      const bool has_label = table.headings.front().title.empty() && !row.front().empty();
-      if (!sentence.empty()) sentence += has_label && sentence == plain(row.front()) ? ": " : "; ";
-      if (!heading.title.empty()) sentence += plain(heading.title) + (has_label ? " " : ": ");
-      sentence += plain(heading.unit.empty() ? row[c] : row[c] + ' ' + heading.unit);
-    }
-  }
-  if (!all.empty()) all.insert(all.end(), table.notes.begin(), table.notes.end());
-  return all;
+std::string text(const Table& table, std::size_t columns) {
+  if (table.rows.empty() && table.key.empty()) return {};
+  const bool is_fitted = table.fit != Table::Fit::none;
+  const std::size_t of_sentences = is_fitted ? columns : readable_columns;
+  std::string out = table.title.empty() ? "\n" : '\n' + plain(table.title) + '\n';
+  if (!table.method.empty()) out += wrapped('(' + plain(table.method) + ')', "  ", of_sentences);
+  const Table shown = shown_part(table);
+  if (!shown.rows.empty()) out += grid_text(shown, is_fitted ? columns : unlimited);
+  for (const std::string& note : shown.notes) out += wrapped(plain(note), "  ", of_sentences);
+  return out;
 }
 
 }  // namespace nines::analysis
