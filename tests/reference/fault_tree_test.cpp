@@ -117,7 +117,7 @@ TEST(FaultTree, HasTheProbabilityAndTheImportanceThatStormPublishes) {
     const auto diagram = analysis::Diagram::of(tree.structure);
     ASSERT_TRUE(diagram.has_value());
     expect_printed(diagram->probability(failed), tree.probability, tree.name);
-    const std::vector<Importance> importance = DiagramMeasures::importance(*diagram, failed);
+    const std::vector<Importance> importance = analysis::DiagramMeasures::importance(*diagram, failed);
     ASSERT_EQ(importance.size(), tree.birnbaum.size());
     for (std::size_t e = 0; e < importance.size(); ++e) {
       const std::string what = std::string(tree.name) + " x" + std::to_string(e + 1);

@@ -34,7 +34,7 @@ cluster: {profile: etcd-3.5, brokers: 3, replication: 3, load: {appends: 30/s, s
   }
   const auto solved = exact_answer(question);
   ASSERT_FALSE(solved) << "single faults are weighed in a cluster at rest, and this one never rests";
-  EXPECT_NE(solved.error().front().what.find("unstable"), std::string::npos);
+  EXPECT_NE(solved.error().front().what.text.find("unstable"), std::string::npos);
 }
 
 }  // namespace nines::scenarios::unrest_figures_test

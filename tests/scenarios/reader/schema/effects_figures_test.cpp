@@ -73,7 +73,7 @@ void collect_keys(const Json& schema, const std::string& name, Keys& keys) {
 void follow(const Json& definitions, const Json& schema, const std::string& name, std::span<const std::string> path, Keys& keys) {
   if (path.empty() || !schema.is_object()) return;
   if (schema.contains("$ref")) {
-    const std::string target = split(schema["$ref"], '/').back();
+    const std::string target = split(schema["$ref"].get<std::string>(), '/').back();
     follow(definitions, definitions.at(target), target, path, keys);
   }
   for (const char* choice : {"anyOf", "oneOf", "allOf"})

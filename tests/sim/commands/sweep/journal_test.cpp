@@ -156,14 +156,14 @@ TEST_F(Journals, WhatCannotBeReadIsAnErrorAndNotDamage) {
   fs::create_directories(folder / "main.journal");
   const auto journal = Journal::read({folder.string()}, "a sweep");
   ASSERT_FALSE(journal);
-  EXPECT_NE(journal.error().front().what.find("cannot read"), std::string::npos) << journal.error().front().what;
+  EXPECT_NE(journal.error().front().what.text.find("cannot read"), std::string::npos) << journal.error().front().what;
 }
 
 TEST_F(Journals, AnotherSweepsJournalIsRefused) {
   { Journal journal = opened(); }
   const auto other = Journal::open(folder.string(), "main", "another sweep");
   ASSERT_FALSE(other);
-  EXPECT_NE(other.error().front().what.find("belongs to another sweep"), std::string::npos);
+  EXPECT_NE(other.error().front().what.text.find("belongs to another sweep"), std::string::npos);
   EXPECT_FALSE(Journal::read({folder.string()}, "another sweep"));
   EXPECT_EQ(Journal::identity_of(folder.string()).value(), "a sweep");
 }
@@ -209,7 +209,7 @@ TEST_F(Journals, AFileOfSomebodyElseIsNotOverwritten) {
   write("Dear diary, this is not what you think it is.\n");
   const auto journal = Journal::open(folder.string(), "main", "a sweep");
   ASSERT_FALSE(journal);
-  EXPECT_NE(journal.error().front().what.find("is not a journal"), std::string::npos);
+  EXPECT_NE(journal.error().front().what.text.find("is not a journal"), std::string::npos);
   EXPECT_EQ(bytes(), "Dear diary, this is not what you think it is.\n");
 }
 
@@ -217,7 +217,7 @@ TEST_F(Journals, OneWriterAtATime) {
   Journal journal = opened();
   const auto second = Journal::open(folder.string(), "main", "a sweep");
   ASSERT_FALSE(second);
-  EXPECT_NE(second.error().front().what.find("another run of nines is working on"), std::string::npos);
+  EXPECT_NE(second.error().front().what.text.find("another run of nines is working on"), std::string::npos);
 }
 
 TEST_F(Journals, ShardsWriteSideBySideAndAreReadAsOne) {
