@@ -91,7 +91,7 @@ TEST(Gate, NothingBreaksOutOfItsPlace) {
   const std::string xml = junit(gates_of(report), report.provenance);
   for (const char c : xml) EXPECT_TRUE(static_cast<unsigned char>(c) >= 0x20 || c == '\n') << static_cast<int>(c);
   EXPECT_EQ(xml.find("<b>"), std::string::npos);
-  EXPECT_NE(xml.find("a&quot;&lt;b&gt;&amp;&apos;[31m&#10;::error::c,d:e%0A\xef\xbf\xbd]]&gt;"), std::string::npos) << xml;
+  EXPECT_NE(xml.find("a&quot;&lt;b&gt;&amp;&apos;[31m&#10;::error::c,d:e%0A\uFFFD\uFFFD\uFFFD\uFFFD]]&gt;"), std::string::npos) << xml;
   EXPECT_EQ(xml.find("\xff"), std::string::npos);
   const std::string commands = told(report);
   EXPECT_EQ(std::count(commands.begin(), commands.end(), '\n'), 2) << commands;
