@@ -18,7 +18,7 @@ Document answer_document(const Book& book) {
   if (!has_answer(book)) return {{Document::Title{book.title, plain(book.title)}}};
   ShortAnswer answer = book.answer;
   if (answer.title.empty()) answer.title = plain(book.title);
-  return document_of(answer, book.verdict.empty() || book.answer.board ? book.title : book.answer.title);
+  return document_of(answer, book.verdict.empty() || book.answer.board ? book.title : answer.title);
 }
 
 }  // namespace

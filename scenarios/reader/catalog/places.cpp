@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/reader/text/table.hpp"
+#include "models/base/characters.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -54,7 +55,9 @@ constexpr std::array<std::string_view, 11> eu_members{"Austria", "Belgium", "Ger
                                                       "Ireland", "Italy",   "Netherlands", "Poland", "Sweden"};
 
 // Lower case, without the accents that these names have, and with hyphens between words.
-std::string as_typed_place(std::string_view text) {
+std::string as_typed_place(std::string_view typed) {
+  const std::string joined = with_joined_accents(typed);
+  std::string_view text = joined;
   constexpr std::array<std::pair<std::string_view, char>, 6> accents{{{"ü", 'u'}, {"ä", 'a'}, {"ã", 'a'}, {"é", 'e'}, {"ó", 'o'}, {"ö", 'o'}}};
   std::string plain;
   while (!text.empty()) {

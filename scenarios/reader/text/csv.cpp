@@ -57,7 +57,7 @@ class Reader {
   bool plain(std::string& field) {
     while (!at_end_of_line() && text_[at_] != separator_) {
       if (text_[at_] == '"') return fail_here("an unquoted field contains a double quote; put the field in quotes and write this quote twice");
-      if (text_[at_] == '\0') return fail_here("the file contains a NUL byte, so it is not a text file");
+      if (text_[at_] == '\0') return fail_here("the file contains a NUL byte, so it is not a text file. UTF-16 needs a byte order mark");
       field += text_[at_++];
     }
     return true;
@@ -72,7 +72,7 @@ class Reader {
         return false;
       }
       const char c = text_[at_];
-      if (c == '\0') return fail_here("the file contains a NUL byte, so it is not a text file");
+      if (c == '\0') return fail_here("the file contains a NUL byte, so it is not a text file. UTF-16 needs a byte order mark");
       if (c == '"' && at_ + 1 < text_.size() && text_[at_ + 1] == '"') {
         ++at_;
       } else if (c == '"') {

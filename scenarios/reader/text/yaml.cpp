@@ -63,7 +63,8 @@ Errors check_text(std::string_view text, const std::string& file, const Limits& 
     if (at - line_start >= limits.line_bytes && !errors.empty()) return errors;  // Bare CRs make one long line.
     if (at - line_start >= limits.line_bytes)
       return {{Place{file, line, column}, "the line is longer than " + std::to_string(limits.line_bytes) + " bytes; split it"}};
-    if (c == '\0') return {{Place{file, line, column}, std::string("found a NUL byte; a ") + limits.noun + " must be UTF-8 text"}};
+    if (c == '\0')
+      return {{Place{file, line, column}, std::string("found a NUL byte; a ") + limits.noun + " must be UTF-8 text. UTF-16 needs a byte order mark"}};
     const auto code = static_cast<unsigned char>(c);
     if (code < 0x20 && c != '\t' && c != '\r')
       return {{Place{file, line, column}, std::string("found a control character; a ") + limits.noun + " must be plain text"}};

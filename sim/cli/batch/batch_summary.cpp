@@ -29,8 +29,17 @@ namespace {
 
 constexpr std::ptrdiff_t columns_up_to_requests = 5;
 
-analysis::board::Design design_of_answer(const BatchAnswer& answer) {
-  analysis::board::Design design = design_of(answer.path, {&answer.row.metrics, answer.verdict}, answer.terms);
+// A requirement of one scenario can add a column, which all rows must fill.
+std::vector<std::string> required_metrics(const EachAnswer& answers) {
+  std::set<std::string> names;
+  answers([&](const BatchAnswer& answer) {
+    for (const analysis::board::Target& target : answer.terms.targets) names.insert(target.metric);
+  });
+  return {names.begin(), names.end()};
+}
+
+analysis::board::Design design_of_answer(const BatchAnswer& answer, const std::vector<std::string>& required) {
+  analysis::board::Design design = design_of(answer.path, {&answer.row.metrics, answer.verdict}, answer.terms, required);
   design.has_error = !answer.errors.empty();
   return design;
 }
@@ -61,8 +70,9 @@ std::vector<analysis::Gate> gates_of_answer(const BatchAnswer& answer) {
 BatchSummary::BatchSummary(const BatchFiles& files, const EachAnswer& answers) : files_(&files) {
   std::string fingerprints;
   analysis::board::Question question{.kind = analysis::board::Question::Kind::list, .most_rows = files.files.size()};
+  const std::vector<std::string> required = required_metrics(answers);
   answers([&](BatchAnswer&& answer) {
-    question.designs.push_back(design_of_answer(answer));
+    question.designs.push_back(design_of_answer(answer, required));
     ++counts_[answer.status()];
     exit_ = graver(exit_, answer.exit);
     if (const analysis::Metric* cost = analysis::find(answer.row.metrics, analysis::named::cost_month))

@@ -478,7 +478,7 @@ analysis::ShortAnswer answer_of(const std::vector<Line>& lines, const std::vecto
 
 // What the verdicts leave out comes first of all, and all clusters of a design come before each one.
 void add_scopes(const Decision& decision, analysis::ShortAnswer& answer) {
-  std::vector<std::string> left_out;
+  std::vector<Wording> left_out;
   for (const JudgedSide& one : decision.sides) {
     const std::string name = analysis::plain(one.side->name) + ": ";
     for (const Wording& sentence : left_out_said(one.verdict.scope.left_out)) left_out.push_back(name + sentence);

@@ -153,8 +153,9 @@ struct KnownOfAll {
 analysis::DesignRank rank_of(const JudgedSide& one, const KnownOfAll& known) {
   const analysis::Metrics& metrics = one.side->metrics;
   const analysis::Metric* healthy = find(metrics, analysis::named::throughput_healthy);
-  return {.kind = one.verdict.kind,
-          .missed = one.verdict.missed.size(),
+  const bool has_unknown_size = healthy != nullptr && is_withheld(*healthy);  // Such a design never comes closest.
+  return {.kind = has_unknown_size ? analysis::DesignVerdict::Kind::cannot_work : one.verdict.kind,
+          .missed = has_unknown_size ? SIZE_MAX : one.verdict.missed.size(),
           .is_judged = known.requirements || known.total,
           .cost = known.price ? (known.total ? one.total : one.cost).value_or(0) : 0,
           .alarms = one.side->alarms.size(),
@@ -249,6 +250,8 @@ void add_reason(const KnownOfAll& known, Decision& decision) {
   } else if (!decision.has_one_load || !decision.has_same_requirements) {
     decision.kind = Decision::Kind::unlike;
     decision.reason = "Each design is judged on its own terms, so none is recommended.";
+    if (const JudgedSide* shorter = with_smaller_bill(all))
+      decision.reason += fmt::format(" The bill of {} leaves out {}.", shorter->side->name, analysis::listed(shorter->unbilled));
   } else if (const JudgedSide* smaller = with_smaller_bill(all)) {
     decision.kind = Decision::Kind::unlike;
     decision.reason = fmt::format("The bill of {} leaves out {}, so no design is recommended. Describe the same items in each scenario.",

@@ -57,7 +57,9 @@ struct Overview::Standing {
 
 Overview::Standing Overview::standing_of(const Figures& figures) const {
   const analysis::Aims aims = aims_at(figures);
-  return {.lacks_figures = !figures.has_figures,
+  // A design on an unknown machine has no throughput, so it misses no requirement by a known amount.
+  const bool has_unknown_size = figures.verdict >= analysis::DesignVerdict::Kind::unsupported && !std::isfinite(figures.throughput);
+  return {.lacks_figures = !figures.has_figures || has_unknown_size,
           .unmet = figures.verdict != analysis::DesignVerdict::Kind::met ? 1U : 0U,
           .rank = {.kind = figures.verdict,
                    .missed = figures.missed,

@@ -59,10 +59,16 @@ bool affects(Harm harm, const Metric& metric) {
     case Harm::features: return is_of_features(name, *known);
     case Harm::outages: return is_of_outages(name, *known);
     case Harm::outages_and_data: return is_of_outages(name, *known) || known->name.find("data_loss.") != std::string_view::npos;
-    case Harm::writes:
+    case Harm::writes: return known->section == "load" || is_of_outages(name, *known) || is_of_recovery(name, *known);
     case Harm::service: return is_of_outages(name, *known) || is_of_recovery(name, *known);
   }
   return false;
+}
+
+// Which requests fail after each fault, and for how long.
+bool is_of_failure_table(const Metric& metric) {
+  const analysis::KnownMetric* known = analysis::known_metric(metric);
+  return known != nullptr && known->section == "losses" && is_of_recovery(analysis::without_cluster(metric), *known);
 }
 
 // Under a load, the size also decides which requests succeed, and whether a fault overloads the cluster.
@@ -71,7 +77,7 @@ bool needs_machine_size(const Metric& metric, double demand_per_s) {
   if (known == nullptr) return false;
   const std::string_view name = analysis::without_cluster(metric);
   if (known->section == "load" || name.starts_with("machine.") || name == named::rebuild) return true;
-  return demand_per_s > 0 && (is_of_requests(name) || (known->section == "losses" && is_of_recovery(name, *known)));
+  return demand_per_s > 0 && (is_of_requests(name) || is_of_failure_table(metric));
 }
 
 // The figures of the whole scenario depend on every cluster. The first problem that affects a figure is its reason.
@@ -135,6 +141,10 @@ void weigh_problems(const Scenario& scenario, const world::Options& world, std::
       withhold(Harm::overload, cluster, "the cluster is often overloaded", metrics);
     if (!has(Alarm::Kind::too_small)) continue;
     withhold(Harm::overload, cluster, "the cluster is too small for its load", metrics);
+    // A cluster that misses only its peak serves its usual load again after a fault.
+    if (const Metric* sustained = analysis::find(metrics, metric_prefix(world, c) + named::throughput_healthy);
+        sustained != nullptr && sustained->value.value_or(demand_per_s) < demand_per_s)
+      withhold_if(is_of_failure_table, cluster, "the cluster is too small for its load", metrics);
     if (!rejects_otherwise) bound_requests(metric_prefix(world, c), demand_per_s, metrics);
   }
 }

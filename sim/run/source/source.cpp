@@ -17,6 +17,7 @@
 #include "scenarios/reader/text/table.hpp"
 #include "sim/run/source/catalog_files.hpp"
 #include "sim/run/source/unrest.hpp"
+#include "scenarios/reader/text/encoding.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -53,6 +54,8 @@ Result<Inputs> read_inputs(const std::string& file_or_name) {
   if (auto known = exists ? std::nullopt : library_file(file_or_name)) return Inputs{.scenario = std::move(*known)};
   constexpr std::size_t most_bytes = std::size_t{16} << 20;  // A file of a deployment may be larger than a scenario.
   auto text = read_text(file_or_name, most_bytes);
+  // The reader accepts the mark of UTF-8, and results keep such a file as it is.
+  if (text && !text->starts_with(utf8_mark)) *text = as_utf8(std::move(*text));
   if (text)
     return Inputs{.scenario = {is_standard ? "<stdin>" : file_or_name, std::move(*text)}, .folder = std::filesystem::path(file_or_name).parent_path().string()};
   if (exists) return fail(text.error());

@@ -33,6 +33,7 @@ TOPICS = "cluster.topics=[{name: orders, partitions: 2}, {name: __consumer_offse
 REQUESTS = ["requests.succeeded"]
 OUTAGES = [*REQUESTS, "uptime.all", "downtime.minutes_per_year", "quorum_loss.per_year", "demand_met"]
 SERVICE = [*OUTAGES, "rto", "loss.zone.seconds"]
+WRITES = [*SERVICE, "throughput.*", "latency.p99"]
 UPTIME = ["uptime.all"]
 FEATURES = ["capability.*.uptime"]
 HIGHER_IS_BETTER = re.compile(r"uptime|requests.succeeded|demand_met|survives|throughput")
@@ -46,8 +47,8 @@ PROBLEMS = {
     "clients": ("kafka", [], ["cluster.client.way=gateway"], SERVICE),
     "minimum_above_replicas": ("kafka", ["cluster.inSync.capsMinimum=false"], ["cluster.inSync.minReplicas=4"], SERVICE),
     "timers": ("etcd", [], ["cluster.raft.electionTimeout=200ms"], SERVICE),
-    "cpu_request": ("etcd", [], ["cluster.resources={cpu: 2, requests: {cpu: 3}}"], SERVICE),
-    "memory_request": ("etcd", [], ["cluster.resources={memory: 2Gi, requests: {memory: 3Gi}}"], SERVICE),
+    "cpu_request": ("etcd", [], ["cluster.resources={cpu: 2, requests: {cpu: 3}}"], WRITES),
+    "memory_request": ("etcd", [], ["cluster.resources={memory: 2Gi, requests: {memory: 3Gi}}"], WRITES),
     "heap": ("camunda", [], ["cluster.resources={memory: 4Gi, heap: 5Gi}"], OUTAGES),
     "heap_of_connectors": ("camunda", [PARTS], ["cluster.components.connectors.resources={memory: 4Gi, heap: 5Gi}"], FEATURES),
     "disruption_budget": ("etcd", [], ["operations.maxUnavailable=2"], OUTAGES),
@@ -60,8 +61,8 @@ PROBLEMS = {
     "backup_interval": ("etcd", ["operations.backup={every: 1h, takes: 1h}"], ["operations.backup={every: 5min, takes: 61min}"], ["rpo"]),
     "recovery_region": ("etcd", [], ["operations.recoveryRegion=eu-west-1"], ["rpo", "loss.region_destroyed.data"]),
     "disks_in_memory": ("etcd", [], [POOL + "disk.type=memory"], ["data_loss.per_year"]),
-    "quota": ("etcd", [], ["cluster.state=6GiB"], SERVICE),
-    "write_size": ("etcd", [], ["cluster.load={appends: 1/s, size: 4MiB}"], SERVICE),
+    "quota": ("etcd", [], ["cluster.state=6GiB"], WRITES),
+    "write_size": ("etcd", [], ["cluster.load={appends: 1/s, size: 4MiB}"], WRITES),
     "memory": ("camunda", [], ["cluster.footprint.memoryPerReplica=20Gi"], OUTAGES),
     "pods": ("camunda", ["operations.platform=kubernetes"], ["cluster.resources={requests: {cpu: 12}}"], SERVICE),
     "probe": ("camunda", ["cluster.state=2GiB"], ["cluster.start.probe=2s"], SERVICE),
@@ -69,7 +70,7 @@ PROBLEMS = {
     "updates": ("etcd", ["operations.upgrades={every: 7days, pause: 4h}"], ["operations.upgrades.every=6h"], ["uptime.all"]),
     "requests": ("camunda", ["cluster.load={processInstances: 20/s}"], ["cluster.flowControl.requests.fixed=1"], [*REQUESTS, "demand_met"]),
     "machine_type": ("camunda", [], [POOL + "type=x9.huge"], [*REQUESTS, "demand_met", "throughput.*", "latency.*", "loss.zone.seconds"]),
-    "too_small": ("camunda", [], ["cluster.load={processInstances: 2000/s}"], [*REQUESTS, "demand_met"]),
+    "too_small": ("camunda", [], ["cluster.load={processInstances: 2000/s}"], [*REQUESTS, "demand_met", "loss.zone.share"]),
     "often_overloaded": ("camunda", [POOL + "type=m6i.large"], ["cluster.load={processInstances: 170/s}"], [*REQUESTS, "demand_met"]),
     "unstable": ("etcd", ["cluster.load={appends: 1/s}"],
                  [POOL + "disk.fsync={lognormal: {median: 300ms, sigma: 0.9}}", "simulation={years: 0.001, replications: 2}"], UPTIME),
@@ -202,6 +203,31 @@ class AlarmLaw(unittest.TestCase):
         self.assertGreater(metrics["a.uptime.all"]["value"], 0.99)
         self.assertIsNone(metrics["b.uptime.all"]["value"])
         self.assertIsNone(metrics["capability.reach-every-cluster.uptime"]["value"])
+
+    def test_a_design_on_an_unknown_machine_does_not_come_closest(self):
+        self.write("camunda")
+        terms = ["--load=2000/s", "--set=expect=[uptime.all >= 99%]", "--method=exact"]
+        for machines in ("m6i.large,m6i.lrage", "m6i.lrage,m6i.large"):
+            text = " ".join(self.nines("sweep", "law.yaml", "--vary", "machine=" + machines, *terms).stdout.split())
+            self.assertIn("The closest is 'machine m6i.large'", text)
+
+    def test_a_sweep_measures_no_step_to_a_design_that_cannot_work(self):
+        done = self.nines("sweep", "camunda-three-zones", "--vary", "load=50/s,500/s", "--vary", "zones=1,3", "--method=exact")
+        self.assertIn("With load 500/s instead of 50/s, the design is ruled out", " ".join(done.stdout.split()))
+
+    def test_a_batch_fills_the_column_of_another_scenarios_requirement(self):
+        self.write("camunda")
+        text = (self.folder / "law.yaml").read_text()
+        (self.folder / "strict.yaml").write_text(text + "expect: [throughput.zone_lost >= 1/s]\n")
+        board = json.loads(self.nines("run", "law.yaml", "strict.yaml", "--method=exact", "--format=json").stdout)["board"]
+        self.assertIn("throughput.zone_lost", json.dumps(board["columns"]))
+        self.assertEqual(board["rows"][0]["cells"], board["rows"][1]["cells"])
+
+    def test_a_scenario_in_utf_16_gives_the_same_figures(self):
+        expected = self.answer("etcd", [], ["--method=exact"])["metrics"]
+        for encoding in ("utf-16-le", "utf-16-be"):
+            (self.folder / "wide.yaml").write_bytes(("\ufeff" + (self.folder / "law.yaml").read_text()).encode(encoding))
+            self.assertEqual(json.loads(self.nines("run", "wide.yaml", "--method=exact", "--format=json").stdout)["metrics"], expected)
 
     def test_an_unknown_machine_type_never_wins_and_is_never_written(self):
         self.write("camunda")

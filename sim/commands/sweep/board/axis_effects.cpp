@@ -71,22 +71,31 @@ AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesi
     const BoardDesign* partner = line[static_cast<std::size_t>(other)];
     return other < at ? std::pair(partner, &anchor) : std::pair(&anchor, partner);
   };
+  const auto cannot_work = [](const BoardDesign* design) {
+    return design->verdict.kind == analysis::DesignVerdict::Kind::cannot_work;
+  };
   // The first step that gains something says most. Without one, the longest step does.
   const auto rank = [&](std::ptrdiff_t other) {
     const auto [from, to] = pair_with(other);
     const bool gains = gains_anything(*from, *to, varied);
-    return std::tuple(!gains, to->is_ruled_out(), gains ? other : -std::abs(other - at));
+    return std::tuple(cannot_work(from) || cannot_work(to), !gains, to->is_ruled_out(),
+                      gains ? other : -std::abs(other - at));
   };
   std::ptrdiff_t best = at == 0 ? 1 : 0;
   for (std::ptrdiff_t other = 0; other < std::ssize(line); ++other)
     if (other != at && rank(other) < rank(best)) best = other;
 
   const auto [from, to] = pair_with(best);
+  const BoardDesign* partner = from == &anchor ? to : from;
+  if (cannot_work(partner) && !cannot_work(&anchor))
+    return {fmt::format("With {}, the design is ruled out ({}).", exchange_said(anchor, *partner),
+                        objection_to(*partner)),
+            partner, spread_of(line)};
   std::string words =
       "With " + exchange_said(*from, *to) + ", the design " + effect_said(*from, *to, varied) + '.';
   if (to->is_ruled_out()) words += " It is ruled out (" + objection_to(*to) + ").";
   words += held_back_said(*from, *to);
-  return {std::move(words), from == &anchor ? to : from, spread_of(line)};
+  return {std::move(words), partner, spread_of(line)};
 }
 
 }  // namespace nines::scenarios::board

@@ -240,7 +240,7 @@ TEST(ImportHelm, IsRefusedWithEveryErrorAtItsPlace) {
   const auto errors = [](const std::string& values) { return import_helm({values}).errors; };
   EXPECT_EQ(errors(""), "a.yaml:0:0: the file is empty; to use the chart's defaults, leave the file out\n");
   EXPECT_EQ(errors("# nothing\n"), "a.yaml:0:0: the file is empty; to use the chart's defaults, leave the file out\n");
-  EXPECT_EQ(errors(std::string("a\0b", 3)), "a.yaml:1:2: found a NUL byte; a file of values must be UTF-8 text\n");
+  EXPECT_EQ(errors(std::string("a\0b", 3)), "a.yaml:1:2: found a NUL byte; a file of values must be UTF-8 text. UTF-16 needs a byte order mark\n");
   EXPECT_EQ(errors("a: &x [*x]\n"), "a.yaml:1:8: this alias refers to a value that contains it, which creates a cycle\n");
   EXPECT_EQ(errors("- a\n"), "a.yaml:1:1: a file of values is a map of keys, such as 'orchestration: {clusterSize: 3}'\n");
   EXPECT_EQ(errors("a: 1\na: 2\n"), "a.yaml:2:1: the key 'a' is listed twice\n");

@@ -114,7 +114,7 @@ TEST(Limits, ANameOrATextWithoutEndIsRefused) {
 }
 
 TEST(Limits, NulAndControlBytesAreNoText) {
-  EXPECT_EQ(refusal(std::string("a: 1\nb: \0", 9)), "2:4: found a NUL byte; a scenario must be UTF-8 text\n");
+  EXPECT_EQ(refusal(std::string("a: 1\nb: \0", 9)), "2:4: found a NUL byte; a scenario must be UTF-8 text. UTF-16 needs a byte order mark\n");
   EXPECT_EQ(refusal("a: \x1b[31mred"), "1:4: found a control character; a scenario must be plain text\n");
 }
 

@@ -59,7 +59,8 @@ TEST(Csv, EveryBrokenLineIsToldWithItsPlace) {
   EXPECT_EQ(refusal("a,b\n1,\"2\"x\n3,4\n"), "2:6: unexpected text after the closing quote; expected a comma or the end of the line\n");
   EXPECT_EQ(refusal("a,b\n1,2\"\n"), "2:4: an unquoted field contains a double quote; put the field in quotes and write this quote twice\n");
   EXPECT_EQ(refusal("a,b\r\"1\r\",2\r3\r"), "4:1: 1 field, but the header has 2\n") << "a bare CR ends a line";
-  EXPECT_EQ(refusal(std::string_view("a,b\n1,\0\n", 8)), "2:3: the file contains a NUL byte, so it is not a text file\n");
+  EXPECT_EQ(refusal(std::string_view("a,b\n1,\0\n", 8)),
+            "2:3: the file contains a NUL byte, so it is not a text file. UTF-16 needs a byte order mark\n");
   EXPECT_EQ(refusal("a,,a\n"), "1:1: a column has no name\n1:1: two columns are called 'a'\n");
 }
 
