@@ -71,8 +71,10 @@ AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesi
     const BoardDesign* partner = line[static_cast<std::size_t>(other)];
     return other < at ? std::pair(partner, &anchor) : std::pair(&anchor, partner);
   };
+  // A design on an unknown machine is not supported, and has no throughput.
   const auto cannot_work = [](const BoardDesign* design) {
-    return design->verdict.kind == analysis::DesignVerdict::Kind::cannot_work;
+    return design->verdict.kind == analysis::DesignVerdict::Kind::cannot_work ||
+           (!design->verdict.obstacles.empty() && !design->value(analysis::named::throughput_healthy));
   };
   // The first step that gains something says most. Without one, the longest step does.
   const auto rank = [&](std::ptrdiff_t other) {
@@ -87,7 +89,7 @@ AxisEffect axis_effect(std::span<const BoardDesign* const> line, const BoardDesi
 
   const auto [from, to] = pair_with(best);
   const BoardDesign* partner = from == &anchor ? to : from;
-  if (cannot_work(partner) && !cannot_work(&anchor))
+  if (cannot_work(partner))
     return {fmt::format("With {}, the design is ruled out ({}).", exchange_said(anchor, *partner),
                         objection_to(*partner)),
             partner, spread_of(line)};
