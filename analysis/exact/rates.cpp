@@ -6,6 +6,7 @@ bool comes_regularly(const failure::Mode& mode) { return mode.up_time.kind == La
 
 std::vector<double> fault_rates(const failure::Site& site, const std::vector<failure::Mode>& modes) {
   std::vector<double> rates;
+  rates.reserve(modes.size());
   for (const failure::Mode& mode : modes)
     rates.push_back(static_cast<double>(failure::elements_of(site, mode).size()) / (mode.up_time.sample_mean_s() + mode.duration.sample_mean_s()));
   return rates;

@@ -75,7 +75,8 @@ bool is_marked_by_title(const std::string& title, const std::string& text) {
   const auto has = [&](std::string_view phrase) { return text.find(phrase) != std::string::npos; };
   if (text.starts_with("^## " + title + " Decision paper: ")) return true;
   const std::string no_deviation = title + " The design follows the reference architecture.";
-  if (text == '^' + no_deviation || text == "^## " + no_deviation + "<br>") return true;
+  // The Markdown of earlier releases ends with a line break.
+  if (text == '^' + no_deviation || text == "^## " + no_deviation || text == "^## " + no_deviation + "<br>") return true;
   return (begins("Passed: ") || begins("Failed: ") || begins("Undecided: ")) &&
          (has("Before (BASE): ") || has(" unchanged.") || has("::notice title=nines%3A ") || has(" What must not get worse "));
 }

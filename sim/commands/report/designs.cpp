@@ -137,7 +137,8 @@ Designs compared_designs(const std::vector<Side>& sides, analysis::ShortAnswer a
   const Decision decision = sides.empty() ? Decision{} : decide(sides);
   std::vector<analysis::ProductWords> products;
   for (const Side& side : sides) {
-    designs.all.push_back({decision.of(side), {side.name}});
+    const analysis::DesignFigures& figures = decision.of(side);
+    designs.all.push_back({figures, {side.name}});
     designs.all.back().expectations = sweep_verdict(decision.of(side).requirements);
     if (side.scenario == nullptr) continue;
     designs.all.back().limits = limits_of(*side.scenario);

@@ -27,7 +27,8 @@ namespace {
 
 PaperOption compared_option(const JudgedSide& judged) {
   const Side& side = *judged.side;
-  PaperOption option{judged, side.scenario};
+  const analysis::DesignFigures& figures = judged;
+  PaperOption option{figures, side.scenario};
   option.standing = judged.standing;
   if (judged.down != nullptr) option.prefix = analysis::MetricName(*judged.down).prefix();
   for (std::size_t c = 0; side.scenario != nullptr && c < side.scenario->clusters.size(); ++c)

@@ -57,12 +57,12 @@ struct Overview::Standing {
 
 Overview::Standing Overview::standing_of(const Figures& figures) const {
   const analysis::Aims aims = aims_at(figures);
-  // A design on an unknown machine has no throughput, so it misses no requirement by a known amount.
+  // A design on an unknown machine has no throughput, and never comes closest.
   const bool has_unknown_size = figures.verdict >= analysis::DesignVerdict::Kind::unsupported && !std::isfinite(figures.throughput);
-  return {.lacks_figures = !figures.has_figures || has_unknown_size,
+  return {.lacks_figures = !figures.has_figures,
           .unmet = figures.verdict != analysis::DesignVerdict::Kind::met ? 1U : 0U,
-          .rank = {.kind = figures.verdict,
-                   .missed = figures.missed,
+          .rank = {.kind = has_unknown_size ? analysis::DesignVerdict::Kind::cannot_work : figures.verdict,
+                   .missed = has_unknown_size ? SIZE_MAX : figures.missed,
                    .is_judged = !lines_.empty() || is_by_total(),
                    .cost = or_worst(aims.cost + (is_by_total() ? static_cast<double>(figures.failures_cost) / 12 : 0)),
                    .alarms = figures.alarms,

@@ -218,10 +218,10 @@ class AlarmLaw(unittest.TestCase):
     def test_a_batch_fills_the_column_of_another_scenarios_requirement(self):
         self.write("camunda")
         text = (self.folder / "law.yaml").read_text()
-        (self.folder / "strict.yaml").write_text(text + "expect: [throughput.zone_lost >= 1/s]\n")
+        (self.folder / "strict.yaml").write_text(text.replace("m6i.2xlarge", "m6i.large") + "expect: [throughput.zone_lost >= 1/s]\n")
         board = json.loads(self.nines("run", "law.yaml", "strict.yaml", "--method=exact", "--format=json").stdout)["board"]
-        self.assertIn("throughput.zone_lost", json.dumps(board["columns"]))
-        self.assertEqual(board["rows"][0]["cells"], board["rows"][1]["cells"])
+        column = [column["metric"] for column in board["columns"]].index("throughput.zone_lost")
+        self.assertGreater(board["rows"][0]["cells"][column]["value"], board["rows"][1]["cells"][column]["value"])
 
     def test_a_scenario_in_utf_16_gives_the_same_figures(self):
         expected = self.answer("etcd", [], ["--method=exact"])["metrics"]

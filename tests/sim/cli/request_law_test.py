@@ -69,7 +69,7 @@ class RequestLaw(unittest.TestCase):
             scenario, unit, share = drawn_design(number)
             with self.subTest(number=number):
                 scenario["cluster"]["load"] = {unit: "100/s"}
-                rate = share * self.metrics(scenario)["throughput.healthy"]["value"]
+                rate = share * (self.metrics(scenario)["throughput.healthy"]["value"] or 100)  # A cluster without writes has no throughput.
                 scenario["cluster"]["load"] = {unit: f"{rate:.3f}/s"}
                 scenario["incidents"] = {"calm": {"length": f"{min(max(REQUESTS / rate, SHORTEST_S), LONGEST_S):.0f}s", "script": [HARMLESS]}}
                 served = self.metrics(scenario)["requests.succeeded"]

@@ -22,7 +22,7 @@ int machines_beside_brokers(const Installation* installation) {
 // How many more brokers would give every zone, or every region of several, the same number.
 int missing_brokers(const Site& site, int brokers) {
   const int zones = static_cast<int>(site.regions.size() > 1 ? site.regions.size() : site.zones());
-  return (zones - brokers % zones) % zones;
+  return zones == 0 ? 0 : (zones - brokers % zones) % zones;
 }
 
 // Four or five brokers in three zones count as six, and lose against six.
