@@ -7,6 +7,7 @@
 
 #include "analysis/rare/rare.hpp"
 #include "bench/bounds.hpp"
+#include "tests/support/plain_variance.hpp"
 
 namespace nines::bench {
 namespace {
@@ -48,9 +49,7 @@ void precision(benchmark::State& state, Duration mttf, analysis::Bias bias) {
   const std::uint64_t batches = bias == analysis::Bias::none ? 400 : 50;
   analysis::Tally tally;
   for (auto _ : state) tally = simulate(five, bias, batches);
-  const double variance = bias == analysis::Bias::none && mttf > 100h
-                              ? simulate(five, analysis::Bias::balanced, 50).plain_relative_variance(five.system->excursions_per_s)
-                              : tally.relative_variance();
+  const double variance = bias == analysis::Bias::none && mttf > 100h ? analysis::plain_relative_variance(*five.system, 100'000) : tally.relative_variance();
   report(state, static_cast<std::uint64_t>(std::max(1.0, 1e6 * static_cast<double>(tally.paths()) / variance)), 5);  // Millionths, to be whole.
 }
 

@@ -443,7 +443,6 @@ class Builder {
     std::vector<Structure> faults;
     for (const auto& [element, index] : own_)
       if (element.scope == scope && element.a == number_[p]) faults.push_back(fault(index, longer));
-    if (process.writer) add_lost_writer(*process.writer, longer, faults);
     if (!process.node.exists()) return any(std::move(faults));
     for (const std::uint32_t atom : at_node_[process.node.index()]) {
       if (component.region && element_of(atom).scope == Scope::region) continue;
@@ -475,6 +474,8 @@ class Builder {
     for (const std::uint32_t p : component.processes) down.push_back(process_down(p, component, longer));
     for (Structure& broker : brokers_down(component, longer)) down.push_back(std::move(broker));
     std::vector<Structure> ways{missing(component.needed, std::move(down)), without(component.needs, partition, longer)};
+    if (!component.processes.empty())
+      if (const auto& writer = options_.services.processes[component.processes.front()].writer) add_lost_writer(*writer, longer, ways);
     // The chance of a restart grows with the age of an outage, as that of an expired token does. Several instances hardly ever all restart in one.
     if (component.start_needs.k > 0 && component.processes.size() + component.brokers.size() == 1) {
       approximate_ = true;

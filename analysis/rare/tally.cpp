@@ -35,7 +35,6 @@ void Tally::add(const Path& path) {
   const double contribution = path.weight * path.lost_s;
   sum_ += contribution;
   squares_ += contribution * contribution;
-  plain_squares_ += path.weight * path.lost_s * path.lost_s;
   largest_ = std::max(largest_, contribution);
   losses_ += path.weight * path.losses;
   losses_squares_ += path.weight * path.losses * path.weight * path.losses;
@@ -48,7 +47,6 @@ void Tally::merge(const Tally& other) {
   unfinished_ += other.unfinished_;
   sum_ += other.sum_;
   squares_ += other.squares_;
-  plain_squares_ += other.plain_squares_;
   largest_ = std::max(largest_, other.largest_);
   losses_ += other.losses_;
   losses_squares_ += other.losses_squares_;
@@ -59,11 +57,6 @@ void Tally::merge(const Tally& other) {
 double Tally::relative_variance() const {
   if (sum_ <= 0) return std::numeric_limits<double>::infinity();
   return std::max(0.0, squares_ / count() / (value() * value()) - 1);
-}
-
-double Tally::plain_relative_variance(double excursions_per_s) const {
-  if (sum_ <= 0) return std::numeric_limits<double>::infinity();
-  return excursions_per_s * plain_squares_ / count() / (value() * value()) - 1;
 }
 
 double Tally::relative_error() const { return z95 * std::sqrt(relative_variance() / count()); }

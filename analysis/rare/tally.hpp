@@ -43,8 +43,6 @@ class Tally {
   double losses_per_s() const { return paths_ > 0 ? losses_ / count() : 0; }
   // Of one contribution, over the value.
   double relative_variance() const;
-  // The same for plain simulation, whose excursions all have the weight `excursions_per_s`: E[(rate x lost)^2] is estimated with our weights.
-  double plain_relative_variance(double excursions_per_s) const;
   // 1.96 standard errors over the value; infinity without a hit.
   double relative_error() const;
   double losses_error() const;  // The same of losses_per_s().
@@ -57,7 +55,7 @@ class Tally {
   double count() const { return static_cast<double>(paths_); }
 
   std::uint64_t paths_ = 0, hits_ = 0, changes_ = 0, unfinished_ = 0;
-  double sum_ = 0, squares_ = 0, largest_ = 0, plain_squares_ = 0, losses_ = 0, losses_squares_ = 0;
+  double sum_ = 0, squares_ = 0, largest_ = 0, losses_ = 0, losses_squares_ = 0;
   double likelihood_ = 0, likelihood_squares_ = 0;
 };
 

@@ -97,10 +97,9 @@ std::vector<TimeSpan> export_stops(const Services& services, const Exporter& exp
     if (change.effect == failure::Effect::export_stop && change.element.a == exporter.cluster) steps.push_back({change.at, sign, itself});
     for (const std::size_t process : storage.taken_by(change.element, change.effect)) steps.push_back({change.at, sign, process});
   }
-  // An external storage is a single process.
   if (const Writer* writer = exporter.storage ? writer_of(services, *exporter.storage) : nullptr)
     for (const WriterOutage& outage : writer_outages(*writer, changes, horizon))
-      steps.insert(steps.end(), {{outage.start, 1, 0}, {outage.end, -1, 0}});
+      for (std::size_t process = 0; process < itself; ++process) steps.insert(steps.end(), {{outage.start, 1, process}, {outage.end, -1, process}});
   // Faults begin before others end, so that two stops that touch are one.
   std::sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return std::tie(a.at, b.sign) < std::tie(b.at, a.sign); });
 

@@ -15,7 +15,7 @@
 
 namespace nines::services {
 
-// The one server of an external database that accepts writes. writer.hpp says what follows from its location.
+// The one server of a database that accepts writes. writer.hpp says what follows from its location.
 struct Writer {
   enum class By : std::uint8_t { none, automatic, hand };
   // How a standby takes over.
@@ -27,6 +27,10 @@ struct Writer {
   RegionId region{};
   // Each is absent if that place also holds all brokers. The database is then recovered together with them.
   std::optional<Failover> from_zone{}, from_region{};
+  // These exist only if the writer runs on a node of the scenario. Their unplanned loss needs `from_node`.
+  NodeId node{};
+  RackId rack{};
+  Failover from_node{};
 };
 
 // One instance of a component: a process on a node, or a service that somebody else runs, of which only its own failures are known.
@@ -38,7 +42,7 @@ struct Process {
   // One of several replicas returns to `node` as soon as that is up, which keeps them apart. A single one stays where it is.
   std::vector<NodeId> others{};  // Of several that are up, the one with the fewest of its component. Empty: it waits for its node.
   Duration after_loss{0}, after_drain{0};
-  std::optional<Writer> writer{};  // Only an external database can have one.
+  std::optional<Writer> writer{};  // Only the first process of a database has one. Its loss stops all of them.
 
   Duration moves_after(bool is_planned) const { return is_planned ? after_drain : after_loss; }
 };

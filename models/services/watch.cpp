@@ -54,14 +54,15 @@ void add_group_edges(std::span<const Change> changes, Instant horizon, std::vect
   }
 }
 
-void add_writer_edges(const std::vector<Process>& processes, std::span<const Change> changes, Instant horizon, std::vector<Edge>& edges) {
-  for (std::uint32_t p = 0; p < processes.size(); ++p) {
-    const std::optional<Writer>& writer = processes[p].writer;
-    if (!writer) continue;
-    for (const WriterOutage& outage : writer_outages(*writer, changes, horizon)) {
-      edges.push_back({outage.start, Edge::What::writer, p, 1, outage.mode});
-      if (outage.end < horizon) edges.push_back({outage.end, Edge::What::writer, p, -1, outage.mode});
-    }
+void add_writer_edges(const Services& services, std::span<const Change> changes, Instant horizon, std::vector<Edge>& edges) {
+  for (std::uint32_t c = 0; c < services.components.size(); ++c) {
+    const Writer* writer = writer_of(services, c);
+    if (writer == nullptr) continue;
+    for (const WriterOutage& outage : writer_outages(*writer, changes, horizon))
+      for (const std::uint32_t p : services.components[c].processes) {
+        edges.push_back({outage.start, Edge::What::writer, p, 1, outage.mode});
+        if (outage.end < horizon) edges.push_back({outage.end, Edge::What::writer, p, -1, outage.mode});
+      }
   }
 }
 
@@ -381,7 +382,7 @@ std::vector<CapabilityOutage> Watch::outages(std::span<const Change> world, std:
   };
   add_changes(world, 0, 0);
   add_changes(own, world.size(), world_modes_);
-  add_writer_edges(services_.processes, world, horizon, edges);
+  add_writer_edges(services_, world, horizon, edges);
   if (std::any_of(services_.components.begin(), services_.components.end(), [](const Component& one) { return one.is_group; }))
     add_group_edges(world, horizon, edges);
   for (const PartitionDown& down : downs) {

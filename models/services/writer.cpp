@@ -12,7 +12,9 @@ using failure::Scope;
 std::optional<Writer::Failover> failover_from(const Writer& writer, const failure::Element& place) {
   if (place.scope == Scope::zone && place.a == writer.zone.value) return writer.from_zone;
   if (place.scope == Scope::region && place.a == writer.region.value) return writer.from_region;
-  return std::nullopt;
+  const bool is_host = (place.scope == Scope::node && writer.node.exists() && place.a == writer.node.value) ||
+                       (place.scope == Scope::rack && writer.rack.exists() && place.a == writer.rack.value);
+  return is_host ? std::optional(writer.from_node) : std::nullopt;
 }
 
 // Faults of one place that overlap are one loss of the writer.
@@ -64,7 +66,8 @@ std::vector<const Writer*> writers_needed_by(const Services& services, std::size
 
 Duration longest_stop(const Writer& writer, const failure::Element& place, failure::Effect effect) {
   const std::optional<Writer::Failover> failover = failover_from(writer, place);
-  if (!failover || !takes_away(effect)) return 0ns;
+  const bool is_handed_over = place.scope == Scope::node && traits(effect).planned;
+  if (!failover || !takes_away(effect) || is_handed_over) return 0ns;
   return failover->by == Writer::By::none ? Duration::max() : failover->takes;
 }
 
@@ -72,6 +75,8 @@ std::vector<WriterOutage> writer_outages(const Writer& writer, std::span<const f
   std::vector<WriterOutage> all;
   add_writer_outages(writer, {Scope::zone, writer.zone.value, 0}, changes, horizon, all);
   add_writer_outages(writer, {Scope::region, writer.region.value, 0}, changes, horizon, all);
+  if (writer.node.exists()) add_writer_outages(writer, {Scope::node, writer.node.value, 0}, changes, horizon, all);
+  if (writer.rack.exists()) add_writer_outages(writer, {Scope::rack, writer.rack.value, 0}, changes, horizon, all);
   std::erase_if(all, [](const WriterOutage& one) { return one.end <= one.start; });
   return all;
 }

@@ -1,4 +1,4 @@
-// What the location of an external database's writer means. A fault of its zone or region stops the database
+// What the location of a database's writer means. A fault of its node, zone or region stops the database
 // until a standby has taken over, or until the fault ends. The writer then moves back without an outage.
 #pragma once
 

@@ -11,6 +11,7 @@
 #include "analysis/rare/rare.hpp"
 #include "models/failure/timeline.hpp"
 #include "tests/reference/trial.hpp"
+#include "tests/support/plain_variance.hpp"
 #include "tests/support/worlds.hpp"
 
 namespace nines::reference {
@@ -142,7 +143,7 @@ TEST(RareReference, BiasingIsHundredThousandTimesBetterThanPlainSimulationWhereT
     for (std::uint64_t i = 0; i < 400; ++i) plain.merge(analysis::one_batch(system, {}, i, Bias::none));
     for (std::uint64_t i = 0; i < 50; ++i) biased.merge(analysis::one_batch(system, {}, i));
     const auto work = [](const Tally& tally) { return static_cast<double>(tally.changes()) / static_cast<double>(tally.paths()); };
-    const double predicted = biased.plain_relative_variance(system.excursions_per_s);
+    const double predicted = analysis::plain_relative_variance(system, biased.paths());
     better = predicted * work(plain) / (biased.relative_variance() * work(biased));
     std::printf("%lld | %.4g | %.4g | %.4g | %.3g | %.3g | %.3g | %.3g\n", static_cast<long long>(mttf / 1h), biased.value(),
                 plain.relative_variance(), predicted, biased.relative_variance(), work(plain), work(biased), better);

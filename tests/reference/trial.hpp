@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/engine/cluster/world.hpp"
+#include "tests/support/group_probe.hpp"
 
 namespace nines::reference {
 
@@ -38,7 +39,7 @@ class Trial {
   void advance_by_one() { world_.group(PartitionId{0u}).advance_by_one(*plan_, world_.scratch()); }
   // A client's request reaches `member`: the index of its entry, or 0 where it is not taken.
   raft::Index propose(Instant at, raft::Member member, std::int64_t bytes) {
-    return world_.group(PartitionId{0u}).propose(*plan_, at, member, bytes, world_.scratch());
+    return world::GroupProbe::propose(world_.group(PartitionId{0u}), *plan_, at, member, bytes, world_.scratch());
   }
 
   const world::Group& group() const { return world_.group(PartitionId{0u}); }

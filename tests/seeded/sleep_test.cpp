@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/seeded/catalogue.hpp"
+#include "tests/support/group_probe.hpp"
 #include "tests/support/random_world.hpp"
 #include "tests/support/seeds.hpp"
 #include "tests/support/worlds.hpp"
@@ -416,7 +417,7 @@ void expect_window_to_forget(std::uint64_t first, std::uint64_t end) {
   for (std::uint64_t seed = first; seed < end; ++seed) {
     const RandomWorld random = random_world(seed);
     Stage early(random.options, seed), late(random.options, seed);
-    for (std::size_t g = 0; g < early.world.groups(); ++g) early.world.group(PartitionId{g}).jump_to_edge(raft::Core::Edge::earliest);
+    for (std::size_t g = 0; g < early.world.groups(); ++g) world::GroupProbe::guess_earliest(early.world.group(PartitionId{g}));
     for (const Instant t : random_instants(seed, random.options.horizon, 20)) {
       early.run_until(t);
       late.run_until(t);

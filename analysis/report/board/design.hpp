@@ -99,6 +99,8 @@ struct Question {
 
 Board board_of(const Question& question);
 
+inline constexpr const char* unequal_bills_headline = "The bills cover different items";
+
 // What changes from one design to another, to follow "the design": "costs 15 USD more. It survives a zone failure".
 std::string effect_said(const Design& from, const Design& to, std::span<const std::string> varied = {});
 // A sentence with a leading blank, if faster brokers sustain no more load. Otherwise empty.

@@ -32,8 +32,10 @@ std::string appended_sentence(const Score& score) {
 AnswerLine line_at(const Scorecard& card, std::size_t r, ScoreDetail detail) {
   AnswerLine line{card[r].title, card[r].words, card[r].mark};
   if (card[r].row->metric == named::uptime_all && card[r].value) line.topic = AnswerLine::Topic::downtime;
+  const bool is_known = card[r].is_known;
   for (++r; detail == ScoreDetail::brief && r < card.size() && card[r].row->place == ScoreRow::Place::previous_line; ++r) {
-    if (const std::string sentence = appended_sentence(card[r]); !sentence.empty()) line.words += ". " + sentence;
+    const bool repeats_gap = !is_known && !card[r].is_known && card[r].text == "not known";
+    if (const std::string sentence = appended_sentence(card[r]); !sentence.empty() && !repeats_gap) line.words += ". " + sentence;
     if (card[r].mark == AnswerLine::Mark::bad) line.mark = card[r].mark;
   }
   return line;

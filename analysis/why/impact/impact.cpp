@@ -92,7 +92,7 @@ class ClusterImpacts {
       const auto holds = [&](const world::Server& server) { return world::is_inside(plan_.site, server, element.scope, element.a); };
       std::vector<std::string_view> programs;
       for (const services::Process& process : plan_.options.services.processes)
-        if (process.writer ? services::longest_stop(*process.writer, element, mode.effect) > 0ns : process.node.exists() && holds({process.node}))
+        if ((process.writer && services::longest_stop(*process.writer, element, mode.effect) > 0ns) || (process.node.exists() && holds({process.node})))
           programs.emplace_back(process.component);
       const world::PartitionCounts& counts = hit.partitions;
       // Which clients a cut link separates from the leaders depends on both of its ends.

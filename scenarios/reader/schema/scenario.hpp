@@ -164,11 +164,10 @@ struct Component {
   double cpu_limit{};                               // Of each process in cores; 0: none.
   std::int64_t memory_limit_bytes{}, heap_bytes{};  // Of each process; 0: not given.
   bool is_persistent = true;                        // Its data are on volumes that outlive the pods.
-  // Where an external database accepts writes. The times leave out the wait for working hours.
+  // Where a database accepts writes. The times leave out the wait for working hours.
   struct Writer {
     std::string zone;  // "eu-central-1/a"
     services::Writer::Failover from_zone{}, from_region{};
-    bool is_assumed = false;  // The scenario has no key `writer`.
   };
   std::optional<Writer> writer{};
   bool stops_in_updates() const { return spec.stops_in_updates && spec.runs == Runs::process && !of_management; }

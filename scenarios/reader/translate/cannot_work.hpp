@@ -32,7 +32,7 @@ enum class Harm : std::uint8_t {
   features,          // The capabilities that depend on components.
   outages,           // Every figure on how often or how long the cluster is down in a year.
   outages_and_data,  // Those, and how often data is lost.
-  service,           // The yearly outages, and the recovery from each single fault.
+  service,           // The yearly outages, the recovery from each single fault, the throughput and the latency.
   writes,            // The same figures. No write succeeds at all, so an incident rejects every command.
 };
 // For a subject of an alarm of the kind `cannot_work`.

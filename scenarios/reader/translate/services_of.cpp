@@ -189,16 +189,22 @@ class Builder {
     return pool;
   }
 
-  // The writer of the management cluster has no `brokers`, and serves all.
-  services::Writer writer_of(const Component::Writer& written, const std::vector<BrokerId>& brokers) const {
+  // The writer of the management cluster has no `brokers`, and serves all. `host` does not exist for an external database.
+  services::Writer writer_of(const Component::Writer& written, NodeId host, const std::vector<BrokerId>& brokers) const {
     const std::vector<topology::Zone>& zones = world_.topology.zones;
-    const auto zone = std::ranges::find(zones, written.zone, &topology::Zone::name);
+    const auto zone =
+        host.exists() ? zones.begin() + world_.topology.nodes[host.index()].zone.value : std::ranges::find(zones, written.zone, &topology::Zone::name);
     SIM_CHECK(zone != zones.end(), "a writer in a zone that is not there");
     services::Writer writer{ZoneId{static_cast<std::size_t>(zone - zones.begin())}, zone->region};
     const auto with_wait = [&](services::Writer::Failover failover) {
       if (failover.by == services::Writer::By::hand) failover.takes += wait_for_operators_;
       return failover;
     };
+    if (host.exists()) {
+      writer.node = host;
+      writer.rack = world_.topology.nodes[host.index()].rack;
+      writer.from_node = with_wait(written.from_zone);
+    }
     for (std::size_t b = 0; b < (brokers.empty() ? world_.brokers.size() : brokers.size()); ++b) {
       const NodeId node = world_.brokers[brokers.empty() ? b : brokers[b].index()].node;
       if (world_.topology.nodes[node.index()].zone != writer.zone) writer.from_zone = with_wait(written.from_zone);
@@ -233,7 +239,10 @@ class Builder {
                                  .after_loss = moves ? moves_->after_loss : Duration{0},
                                  .after_drain = moves ? moves_->after_drain : Duration{0}});
     }
-    if (component.writer) made_.processes.back().writer = writer_of(*component.writer, brokers);
+    if (component.writer) {
+      services::Process& first = made_.processes[made.processes.front()];
+      first.writer = writer_of(*component.writer, first.node, brokers);
+    }
     made.needed = needed_of(component.spec.needed, made.processes.size());
     return made;
   }

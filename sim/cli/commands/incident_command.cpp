@@ -21,7 +21,6 @@
 #include "sim/commands/incident/incident.hpp"
 #include "sim/commands/incident/incident_pair.hpp"
 #include "sim/commands/incident/incident_report.hpp"
-#include "sim/run/figures/machine_notes.hpp"
 #include "sim/run/source/stored_texts.hpp"
 #include "analysis/report/document.hpp"
 
@@ -66,11 +65,6 @@ Exit complete_incident(const Arguments& arguments, Loaded& loaded, Incident& inc
     log_error("an incident needs a load. Add --rate 100/s or --clients 200, or set 'load' in the scenario " + shown(arguments.operands.front()));
     return Exit::scenario_invalid;
   }
-  const auto is_unknown = [&](const Cluster& cluster) { return has_unknown_capacity(loaded.scenario, cluster); };
-  if (std::ranges::any_of(loaded.scenario.clusters, is_unknown)) {
-    log_error("an incident needs the size of the machines. Correct their type, or give their node pool 'cores' and 'memory'");
-    return Exit::scenario_invalid;
-  }
   if (scales(incident.member_steps)) loaded.scenario = with_room_for(incident.member_steps, loaded.scenario);
   return Exit::fine;
 }
@@ -78,9 +72,9 @@ Exit complete_incident(const Arguments& arguments, Loaded& loaded, Incident& inc
 tl::expected<Played, Exit> play_or_log(const Scenario& scenario, const Incident& incident) {
   auto played = play(scenario, incident, scenario.simulation.seed, [] { return stop_asked(); });
   if (played) return std::move(*played);
-  const bool is_too_much = played.error().cause == NotPlayed::Cause::too_much;
-  log_error(is_too_much ? played.error().why : "interrupted, so nothing was written");
-  return tl::unexpected<Exit>(is_too_much ? Exit::scenario_invalid : Exit::interrupted);
+  const bool is_interrupted = played.error().cause == NotPlayed::Cause::interrupted;
+  log_error(is_interrupted ? "interrupted, so nothing was written" : played.error().why);
+  return tl::unexpected<Exit>(is_interrupted ? Exit::interrupted : Exit::scenario_invalid);
 }
 
 // One of two designs, with the command line that names only this one.

@@ -149,11 +149,13 @@ Exit write_headline_design(const Arguments& arguments, const SweepSetup& setup, 
   const analysis::board::Board board = board::sweep_board(space, overview, result.rows());
   const std::optional<std::uint64_t> point = headline_point(overview, board);
   if (!point) {
-    const bool is_judged = !overview.lines().empty();
+    const bool is_judged = !overview.lines().empty() && overview.unequal_bills().empty();
     const std::string option = arguments.write.empty() ? "--helm" : "--write";
     log_error(option +
               (is_judged ? ": no design has figures, so none is written"
-                         : ": the answer names no design. Choose one with --only, or add expectations, such as --set 'expect=uptime.all >= 99.99%'"));
+               : !overview.unequal_bills().empty()
+                   ? ": the bills cover different items, so no design is written. Choose one with --only"
+                   : ": the answer names no design. Choose one with --only, or add expectations, such as --set 'expect=uptime.all >= 99.99%'"));
     return is_judged ? Exit::expectation_undecided : Exit::usage;
   }
   const std::optional<Scenario> design = space.without_trace(*point).value_or(std::nullopt);

@@ -117,7 +117,7 @@ struct Advice {
   std::vector<Claim> claims{};        // The limit of the load comes first.
   std::vector<PlannedYear> plan{};    // Only with growth. It ends with the last year for which a design fits.
   bool is_simplest{};                 // A slightly cheaper design fits too, but is harder to run.
-  std::optional<Candidate> tiered{};  // The choice with tiered storage, if that saves money or a long rebuild.
+  std::optional<Candidate> tiered{};  // For a scenario to improve: the choice with tiered storage, if that pays.
   // The cheapest design at the location of the choice if a rebuild may take any time. Absent unless it is cheaper.
   std::optional<Candidate> slowly_rebuilt{};
 };
@@ -164,7 +164,7 @@ class Adviser {
   Adviser(const Catalogs& catalogs, Needs needs, Offer offer, Choices choices, std::string text, Space space, std::shared_ptr<PriceList> prices,
           std::map<std::size_t, Availability> solutions, const Options& options);
 
-  // Like of(), for Needs::platform and Needs::prefers_database, and without a look at later years.
+  // Like of(), for one platform and one kind of storage, and without a look at later years.
   static Result<std::unique_ptr<Adviser>> for_one_load(const Needs& given, const Catalogs& catalogs, const Options& options);
   // Implemented in plan/searches.cpp.
   static Result<Needs> of_first_year(Needs needs, const Catalogs& catalogs, const Options& options);

@@ -73,7 +73,7 @@ std::string recommendation(const Advice& advice) {
   if (start && design.disk != start->disk) words += " Change the disk type to " + analysis::plain(design.disk) + '.';
   if (design.disk_bytes_per_s > 0) words += fmt::format(" Provision {:g} MiB/s of throughput for each disk.", design.disk_bytes_per_s / 0x1p20);
   if (is_one_machine(design)) words += " That machine also runs the storage and all other services.";
-  words += chosen_database_said(design, advice.needs.business);
+  words += chosen_database_said(design, advice.needs.business) + chosen_tiers_said(design);
   if (!advice.needs.platforms.empty()) words += " Use " + platform_called(Enum<Platform>::word(advice.needs.runs_on())) + '.';
   const int all = machines_of(*advice.choice);
   return all > machines && !start ? fmt::format("{} The whole installation needs {} machines.", words, all) : words;

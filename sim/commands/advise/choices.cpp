@@ -54,7 +54,14 @@ class Probe {
 
   Design smallest(const Site& site) const {
     const int size = site.fails_over() ? 4 : 3;
-    return {.site = site, .brokers = size, .partitions = 1, .copies = size, .machine = choices_.machines.front(), .disk = offer_.disk, .disk_gib = least_disk_gib};
+    return {.site = site,
+            .brokers = size,
+            .partitions = 1,
+            .copies = size,
+            .machine = choices_.machines.front(),
+            .disk = offer_.disk,
+            .disk_gib = least_disk_gib,
+            .local_retention = choices_.local_retention};
   }
 
   Result<Scenario> scenario(const Design& design) const { return scenario_of(needs_, offer_, design, catalogs_); }
@@ -123,6 +130,11 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     measured.kept_log_s = std::max(kept_log_s(evaluation->scenario(), cluster), without_exports_s(needs, *evaluation, choices.cluster));
     measured.footprint = cluster.footprint;
     measured.footprint.retention = from_seconds(mean_retained_s(cluster));
+    if (needs.local_retention > 0s) {
+      measured.footprint.retention = needs.local_retention;
+      measured.kept_log_s = seconds(needs.local_retention);
+      measured.open_segment_bytes = static_cast<double>(product_of(needs).in_sync.value().segment_bytes);
+    }
     measured.transfer_bytes_per_s = cluster.start.costs.transfer_bytes_per_s;
     measured.state_bytes = cluster.state_bytes;
     measured.running = running_instances(needs.business, profile_of(needs));
@@ -314,6 +326,7 @@ Design Choices::design(std::uint64_t index) const {
           .state_bytes = layout.state_bytes,
           .stored_bytes = layout.stored_bytes,
           .backup_every = layout.backup_every,
+          .local_retention = local_retention,
           .disk_bytes_per_s = layout.disk_bytes_per_s};
 }
 
@@ -332,6 +345,7 @@ Result<Choices> choices_for(const Needs& needs, const Offer& offer, const Catalo
   if (needs.peak() > needs.peak_per_s.value_or(needs.peak()))
     return fail(Place{}, "the peak of " + load_amount(*needs.peak_per_s, needs) + " must be at least the load of " + load_amount(needs.load(), needs));
   Choices choices{.sites = sites_for(needs, offer, catalogs), .layouts = {}, .machines = std::move(*machines), .cores = {}, .disks = offer.disks};
+  choices.local_retention = needs.local_retention;
   std::vector<MachineType> types;
   for (const std::string& machine : choices.machines) choices.cores.push_back(types.emplace_back(machine_named(machine, offer, catalogs)).cores);
   if (needs.start) choices.cluster = needs.start->index;

@@ -52,6 +52,7 @@ struct Choices {
   std::vector<int> replicas_in_memory{};  // For each machine type, the most replicas that its memory holds.
   std::vector<bool> is_too_small{};       // For each layout and machine type: pods or disks do not fit on it. May be empty.
   std::vector<std::shared_ptr<const Installation>> installations{};
+  Duration local_retention{0};  // Of all designs.
 
   // The number of designs. A design has the same index as the point of the sweep in sweep_text().
   std::uint64_t designs() const { return std::uint64_t{layouts.size()} * machines.size() * disks.size(); }

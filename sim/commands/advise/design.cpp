@@ -73,14 +73,15 @@ std::string words_of(const Design& design, const Needs& needs) {
 
 namespace {
 
-constexpr std::array<std::string_view, 12> properties{"machines", "replicas",   "zones",  "regions", "sites", "standby",
-                                                      "brokers",  "partitions", "copies", "machine", "disk",  "disk-size"};
+constexpr std::array<std::string_view, 13> properties{"machines",   "replicas", "zones",   "regions", "sites",     "standby", "brokers",
+                                                      "partitions", "copies",   "machine", "disk",    "disk-size", "tiered"};
 
 std::string value_of(const Design& design, std::string_view property) {
   if (property == "zones") return std::to_string(design.site.zones());
   if (property == "regions" || property == "sites") return std::to_string(design.site.regions.size());
   if (property == "standby") return !design.site.has_standby() ? "no" : design.site.fallback == Site::Fallback::hot_standby ? "hot" : "warm";
   if (property == "machines") return design.brokers == 1 && (design.installation == nullptr || is_one_machine(design)) ? "1" : "several";
+  if (property == "tiered") return design.local_retention > 0s ? "yes" : "no";
   if (property == "disk-size") return std::to_string(design.disk_gib);
   if (property == "brokers") return std::to_string(design.brokers);
   if (property == "partitions") return std::to_string(design.partitions);
@@ -112,7 +113,7 @@ Result<void> check_restrictions(const Needs& needs) {
       if (one.find('=') != std::string::npos && std::find(properties.begin(), properties.end(), name) != properties.end()) continue;
       return fail(Place{},
                   "--only and --without need PROPERTY=VALUE with one of zones, regions, sites, standby, brokers, partitions, replicas, machine, "
-                  "machines, disk and disk-size, not '" +
+                  "machines, disk, disk-size and tiered, not '" +
                       one.substr(0, 80) + "'");
     }
   }

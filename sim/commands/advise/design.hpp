@@ -80,7 +80,7 @@ bool may_advise_one_broker(const Needs& needs);
 std::string words_of(const Design& design, const Needs& needs);  // "3 brokers in 3 zones of eu-central-1"
 
 // Whether the design has a property: "zones=3", "regions=2", "brokers=6", "partitions=12", "replicas=5" (or "copies=5"), "machine=m7i.xlarge", "disk=gp3",
-// "disk-size=128" in GiB, "sites=2", "machines=1" or "machines=several", and "standby=" with no, yes, warm or hot.
+// "disk-size=128" in GiB, "sites=2", "machines=1" or "machines=several", "tiered=yes" or "tiered=no", and "standby=" with no, yes, warm or hot.
 bool matches(const Design& design, std::string_view property);
 // Whether the restrictions in `needs` include the design.
 bool is_included(const Design& design, const Needs& needs);

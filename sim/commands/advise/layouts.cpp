@@ -47,7 +47,7 @@ int most_replicas_by_region(int brokers, int partitions, int copies) {
 int disk_gib(const Measured& measured, int partitions, int replicas, double reserve) {
   const double log = measured.log_bytes_per_s / partitions * std::max(measured.kept_log_s, reserve * seconds(measured.footprint.retention));
   const double state = measured.running > 0 ? stored_bytes(measured, partitions) : static_cast<double>(measured.state_bytes);
-  const double bytes = replicas * (log + state) + static_cast<double>(measured.footprint.free_for_commands);
+  const double bytes = replicas * (log + measured.open_segment_bytes + state) + static_cast<double>(measured.footprint.free_for_commands);
   return static_cast<int>(std::min<double>(most_disk_gib, least_disk_gib * std::ceil(bytes / 0x1p30 / least_disk_gib)));
 }
 

@@ -34,6 +34,7 @@ struct Measured {
   double payload_bytes = 0;
   double vcpu_per_s = 0;            // Commands a second for each vCPU of a broker, on the type with the strongest ones.
   double transfer_bytes_per_s = 0;  // The rate at which one broker sends its log to another.
+  double open_segment_bytes = 0;    // With tiered storage, each replica keeps this much beyond its retention.
 };
 
 // The most replicas on one broker. Round robin puts the replicas of a partition on consecutive brokers.

@@ -70,6 +70,7 @@ struct Needs {
   std::optional<Duration> rebuild{};  // How long a broker may need to copy its log again. See rebuild_limit().
   bool is_rebuild_out_of_reach{};     // The adviser sets it if no design that sustains the load meets the assumed limit.
   bool prefers_database{};            // The adviser sets it to search with a relational database wherever the release supports one.
+  Duration local_retention{0};        // The adviser sets it to search with tiered storage: see Design::local_retention.
 
   static constexpr double usual_load = 100;
   // Near saturation, commands have long queueing times.

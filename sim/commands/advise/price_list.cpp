@@ -141,10 +141,6 @@ void PriceList::price_all() {
   sort_by_bounds();
 }
 
-std::uint64_t PriceList::priced() const {
-  return static_cast<std::uint64_t>(std::count_if(figures_.begin(), figures_.end(), [](const auto& figures) { return figures.has_value(); }));
-}
-
 std::optional<std::uint64_t> PriceList::find(const Limits& limits, const Test& is_wanted, const Test& is_found) {
   std::priority_queue<Rank, std::vector<Rank>, std::greater<>> waiting;  // Priced, but a later design may be cheaper.
   for (std::size_t next = 0; next < by_bound_.size() || !waiting.empty();) {

@@ -39,9 +39,9 @@ class PriceList {
 
   // The least that the design can cost, and the most that it can carry.
   const Figures& bounds_of(std::uint64_t design) const { return bounds_[design]; }
-  std::uint64_t priced() const;  // How many designs have been priced.
 
  private:
+  friend struct PriceListProbe;  // Tests count the priced designs.
   using Rank = std::tuple<double, int, int, std::uint64_t>;
   Rank rank_of(std::uint64_t design, double cost) const;
   std::uint64_t index_of(std::size_t layout, std::size_t machine, std::size_t disk) const;

@@ -20,6 +20,7 @@
 #include "sim/commands/advise/locations.hpp"
 #include "sim/commands/advise/plan/option_words.hpp"
 #include "sim/commands/advise/plan/preference.hpp"
+#include "sim/commands/advise/plan/rebuild.hpp"
 #include "sim/commands/advise/price_list.hpp"
 #include "sim/commands/advise/reading.hpp"
 #include "sim/commands/advise/requirement_words.hpp"
@@ -108,7 +109,7 @@ std::string unsearched_said(const Design& design, const Needs& needs) {
   const Product& product = product_of(needs);
   std::vector<std::string> all{"disk sizes", "backups"};
   if (design.installation != nullptr) all.insert(all.end(), {"each service's replicas and resources", "managed services"});
-  if (product.has_topics()) all.emplace_back("fewer brokers with tiered storage");
+  if (design.local_retention > 0s) all.emplace_back("the local retention");
   if (!product.is_one_group && design.installation == nullptr) all.push_back(product.words.say("fewer {partition}s than {broker}s"));
   if (!needs.has_own_sites()) all.insert(all.end(), {"burstable machine types", "discounts"});
   return analysis::capitalized(analysis::listed(all)) + '.';
@@ -216,8 +217,9 @@ std::string Reasons::options_for(const Candidate& other) const {
   if (other.figures.cost > adviser_.aim().cost) options += fmt::format(" --budget {:.0f}{}", std::ceil(other.figures.cost), adviser_.offer_.currency);
   if (adviser_.hourly_) options += size_options(other.design, needs);
   // With these options, the other kind of storage might win.
-  if (!options.empty() && may_choose_storage(needs, adviser_.catalogs_->profile(needs.profile)->support))
-    options += has_database(other.design) ? " --storage rdbms" : " --storage elasticsearch";
+  const Catalogs& catalogs = *adviser_.catalogs_;
+  const bool has_kinds = may_choose_storage(needs, catalogs.profile(needs.profile)->support) || searched_local_retention(needs, catalogs);
+  if (!options.empty() && has_kinds) options += storage_option(other.design, needs);
   return options;
 }
 
@@ -582,8 +584,9 @@ std::vector<Reason> Reasons::for_choice(const Candidate& choice) {
 Reason Reasons::on_other_storage(const Candidate& choice, const Alternative& other) const {
   const Candidate& design = other.candidate;
   const double more = design.figures.cost - choice.figures.cost;
-  return {"Elasticsearch?",
-          fmt::format("Costs {} a month {}, and replaces PostgreSQL.{}{}{}", money(std::fabs(more)), more < 0 ? "less" : "more",
+  const bool is_tiered = choice.design.local_retention > 0s;
+  return {is_tiered ? "Disks alone?" : "Elasticsearch?",
+          fmt::format("Costs {} a month {}, and {}.{}{}{}", money(std::fabs(more)), more < 0 ? "less" : "more", is_tiered ? "needs no object store" : "replaces PostgreSQL",
                       changes_said(choice, design, adviser_.needs_), other.objection.empty() ? "" : " ", other.objection),
           other.options, cost_of(design)};
 }

@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "analysis/report/board/design.hpp"
 #include "analysis/report/detail/tie_break.hpp"
 #include "analysis/report/scorecard/standing.hpp"
 #include "analysis/report/scorecard/ties.hpp"
@@ -97,14 +98,15 @@ bool have_comparable_bills(const std::vector<JudgedSide>& all) {
 
 // Only designs that are not ruled out are rivals.
 void find_unbilled_items(std::vector<JudgedSide>& all) {
-  std::vector<std::pair<JudgedSide*, std::vector<std::string>>> bills;  // With the items that each leaves out.
+  std::vector<std::pair<JudgedSide*, Priced>> bills;
   for (JudgedSide& one : all) {
     if (one.side->scenario == nullptr || !one.cost || one.verdict.is_ruled_out()) continue;
-    if (const Result<Priced> priced = bill_of(*one.side->scenario)) bills.emplace_back(&one, priced->left_out);
+    if (Result<Priced> priced = bill_of(*one.side->scenario)) bills.emplace_back(&one, std::move(*priced));
   }
-  for (const auto& [one, left_out] : bills)
-    for (const std::string& item : left_out)
-      if (std::ranges::any_of(bills, [&](const auto& other) { return std::ranges::count(other.second, item) == 0; })) one->unbilled.push_back(item);
+  for (const auto& [one, own] : bills)
+    for (const auto& rival : bills)
+      for (const std::string& item : unbilled_items(own, rival.second))
+        if (std::ranges::count(one->unbilled, item) == 0) one->unbilled.push_back(item);
 }
 
 // Null if all bills cover the same items.
@@ -302,7 +304,7 @@ const JudgedSide& Decision::of(const Side& side) const {
 
 std::string Decision::headline(const std::string& first) const {
   if (kind == Kind::recommended || kind == Kind::most_available) return sides.front().standing + ": " + first;
-  if (kind == Kind::unlike && has_one_load && has_same_requirements) return "The bills cover different items";
+  if (kind == Kind::unlike && has_one_load && has_same_requirements) return analysis::board::unequal_bills_headline;
   if (kind == Kind::unlike) return has_one_load ? "The designs have different requirements" : "The designs have different loads";
   if (kind == Kind::tie) return "No design is measurably the most available";
   if (sides.front().requirements.empty()) return "No design works as described";

@@ -69,9 +69,17 @@ std::string division_of(const Diagnosis::Solved& solved, const world::Options& w
       full_disks > 0 ? ", and " + time(full_disks) + " from full disks" : "");
 }
 
+// The parts of a withheld figure are not known either.
+bool withholds(const Evaluation& evaluation, std::size_t cluster, const char* name) {
+  const analysis::Metric* metric = analysis::find(evaluation.report().metrics, metric_prefix(evaluation.world(), cluster) + name);
+  return metric != nullptr && is_withheld(*metric);
+}
+
 void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& book) {
   const world::Options& world = evaluation.world();
-  const auto& [places, cuts, solved, loss] = evaluation.diagnosis().clusters[c];
+  const auto& [places, cuts, solution, loss] = evaluation.diagnosis().clusters[c];
+  const bool has_downtime = !withholds(evaluation, c, analysis::named::downtime);
+  const auto* solved = solution && has_downtime ? &*solution : nullptr;
   const std::string of = sheet_suffix(world, c), name = of.empty() ? std::string() : world.clusters[c].name + ": ";
   const auto add = [&](analysis::Table sheet) { book.sheets.emplace_back(std::move(sheet)).key += of; };
   const analysis::Metrics& metrics = evaluation.report().metrics;
@@ -79,8 +87,11 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
     book.headline.push_back(fmt::format("{}{} nines: {} a year in which at least one partition does not accept writes.", name,
                                         nines_text(*down->value / minutes_a_year), analysis::time_said(60 * *down->value)));
   if (solved) book.headline.push_back(division_of(*solved, world, analysis::full_disk_shares(evaluation.world(), c).some.value));
-  add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
-  for (const analysis::Table& sheet : {request_causes_sheet(request_losses(evaluation, c)), client_settings_sheet(evaluation.scenario().clusters[c])})
+  if (has_downtime)
+    add(solved ? attribution_sheet(solved->why, places.modes, solved->gaps) : counted_causes_sheet(shares_of(metrics, metric_prefix(world, c))));
+  const bool has_requests = !withholds(evaluation, c, analysis::named::requests_succeeded);
+  for (const analysis::Table& sheet :
+       {has_requests ? request_causes_sheet(request_losses(evaluation, c)) : analysis::Table{}, client_settings_sheet(evaluation.scenario().clusters[c])})
     if (!sheet.rows.empty()) add(sheet);
   if (solved || !places.atoms.empty()) add_structure(world, places, c, cuts, solved ? Numbers::with : Numbers::without, of, book);
   if (solved && solved->repairs_wait)
@@ -93,6 +104,7 @@ void add_cluster(const Evaluation& evaluation, std::size_t c, analysis::Book& bo
     add(purchase_sheet(*solved->sensitivity, places.modes));
   }
   if (auto starts = start_sheet(world, c)) add(std::move(*starts));
+  if (withholds(evaluation, c, analysis::named::data_loss)) return;
   if (!loss) {
     for (const Error& why_not : loss.error())
       book.notes.push_back(name + "Acknowledged commands lost: cannot be computed analytically (" + why_not.what + ").");
@@ -142,13 +154,19 @@ Explained explanation(Variants& variants, const Catalogs& catalogs, const std::o
   book.title = title_of(scenario.metadata);
   book.designs = {{scenario.metadata.name, report.metrics, report.alarms, analysis::verdict_of(report)}};
   for (std::size_t c = 0; c < clusters; ++c) add_cluster(evaluation, c, book);
-  if (!world.services.capabilities.empty())
+  const auto is_unknown_capability = [](const analysis::Metric& metric) {
+    return is_withheld(metric) && analysis::without_cluster(metric).starts_with("capability.");
+  };
+  if (!world.services.capabilities.empty() && std::ranges::none_of(report.metrics, is_unknown_capability))
     book.sheets.push_back(diagnosis.capabilities.empty() ? counted_capability_sheet(world, report.metrics) : capability_sheet(world, diagnosis.capabilities));
   book.notes.push_back(diagnosis.assumptions);
   add_departures(variants, book);
   for (std::size_t c = 0; c < clusters; ++c) add_survival(world, c, sheet_suffix(world, c), book);
   if (auto people = people_sheet(scenario, world)) book.sheets.push_back(std::move(*people));
-  for (std::size_t c = 0; c < clusters; ++c) add_load(scenario, world, c, sheet_suffix(world, c), book);
+  for (std::size_t c = 0; c < clusters; ++c) {
+    const Numbers throughput = withholds(evaluation, c, analysis::named::throughput_healthy) ? Numbers::without : Numbers::with;
+    add_load(scenario, world, c, throughput, sheet_suffix(world, c), book);
+  }
   // An unstable cluster needs other timers or disks first.
   const bool is_unstable =
       std::any_of(report.alarms.begin(), report.alarms.end(), [](const auto& alarm) { return alarm.kind == analysis::Alarm::Kind::unstable; });

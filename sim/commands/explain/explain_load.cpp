@@ -156,16 +156,18 @@ analysis::Table latency_against_load(const Scenario& scenario, const world::Opti
   return curve_sheet(LoadStudy(scenario, world, cluster), shares);
 }
 
-void add_load(const Scenario& scenario, const world::Options& world, std::size_t index, const std::string& of, analysis::Book& book) {
+void add_load(const Scenario& scenario, const world::Options& world, std::size_t index, Numbers throughput, const std::string& of, analysis::Book& book) {
   const LoadStudy study(scenario, world, index);
   const auto add = [&](analysis::Table sheet) {
     sheet.key += of;
     if (!of.empty()) sheet.title += " (" + scenario.clusters[index].name + ')';
     book.sheets.push_back(std::move(sheet));
   };
-  add(states_sheet(study));
-  add(curve_sheet(study, std::array{0.1, 0.25, 0.5, 0.7, 0.8, 0.9, 0.95}));
-  add(scale_sheet(study));
+  if (throughput == Numbers::with) {
+    add(states_sheet(study));
+    add(curve_sheet(study, std::array{0.1, 0.25, 0.5, 0.7, 0.8, 0.9, 0.95}));
+    add(scale_sheet(study));
+  }
   for (analysis::Table& sheet : disk_sheets(scenario, world, index, study)) add(std::move(sheet));
 }
 

@@ -12,7 +12,7 @@
 
 namespace nines::scenarios {
 
-enum class Numbers : std::uint8_t { with, without };  // Whether to show probabilities. They require independent faults.
+enum class Numbers : std::uint8_t { with, without };  // Whether a table shows figures that may not be known.
 
 // `of` is appended to the keys of the tables: ".orders" if there are several clusters.
 void add_structure(const world::Options& options, const analysis::Model& model, std::size_t cluster, const analysis::CutSets& cuts, Numbers numbers,

@@ -20,6 +20,7 @@
 #include "sim/commands/incident/incident_starts.hpp"
 #include "sim/engine/cluster/simulate.hpp"
 #include "sim/engine/requests/pipeline.hpp"
+#include "sim/run/figures/machine_notes.hpp"
 
 namespace nines::scenarios {
 namespace {
@@ -326,8 +327,12 @@ tl::expected<Played, NotPlayed> play(const Scenario& scenario, const Incident& i
 }
 
 tl::expected<Played, NotPlayed> with_commands(const Scenario& scenario, Played played, const std::function<bool()>& interrupted) {
-  played.topics = topic_of_each_partition(scenario.clusters[played.incident.cluster]);
   using Cause = NotPlayed::Cause;
+  const Cluster& cluster = scenario.clusters[played.incident.cluster];
+  if (has_unknown_capacity(scenario, cluster))
+    return tl::unexpected<NotPlayed>(NotPlayed{
+        Cause::unknown_size, "an incident needs the size of the machines. Correct their type, or give their node pool 'cores' and 'memory'"});
+  played.topics = topic_of_each_partition(cluster);
   const Incident& incident = played.incident;
   const auto why_not = [](NotPlayed&& not_played) {
     if (not_played.cause == Cause::too_much) not_played.why += how_to_ask_less;

@@ -78,8 +78,8 @@ world::Options world_of(const Scenario& scenario, const Incident& incident);
 
 // The reason why there is no history.
 struct NotPlayed {
-  enum class Cause : std::uint8_t { interrupted, too_much } cause = Cause::interrupted;
-  std::string why;  // For too_much: which quantity is too large, and how to reduce it.
+  enum class Cause : std::uint8_t { interrupted, too_much, unknown_size } cause = Cause::interrupted;
+  std::string why;  // What the user must change. Empty after an interruption.
 };
 
 // Checks a load whose rate does not depend on answers (open loop). Returns an error text if it has more commands than can be simulated, otherwise an

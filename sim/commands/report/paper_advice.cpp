@@ -154,13 +154,12 @@ std::vector<std::string> further_requirements(const Advice& advice, const std::v
   return all;
 }
 
-// The table says which requirements are missed.
 std::vector<std::string> paper_alarms(const Advice& advice) {
   std::vector<std::string> all;
   const auto add_facts = [&](const std::vector<Wording>& sentences) {
     for (const Wording& sentence : sentences) all.push_back(sentence.fact);
   };
-  if (advice.choice->verdict.is_met()) add_facts(advice.missed);
+  add_facts(advice.missed);
   for (const analysis::Alarm& alarm : advice.report.alarms) all.push_back(alarm.text.fact);
   add_facts(advice.warnings);
   return all;

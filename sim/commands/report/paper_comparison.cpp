@@ -110,23 +110,6 @@ void add_findings(const analysis::ShortAnswer& answer, const Decision& decision,
   if (!sentences.empty()) paper.assumptions.insert(paper.assumptions.begin(), {"Comparison", fmt::format("{}", fmt::join(sentences, " "))});
 }
 
-// A design can look cheap only because its scenario describes less than the others do.
-void warn_of_unequal_scopes(const std::vector<PaperOption>& options, Paper& paper) {
-  std::vector<std::vector<std::string>> left_out(options.size());
-  for (std::size_t i = 0; i < options.size(); ++i) {
-    if (options[i].scenario == nullptr) return;
-    if (const CostAnswer costs(*options[i].scenario); costs.bill() != nullptr) left_out[i] = costs.bill()->left_out;
-  }
-  for (std::size_t i = 1; i < options.size(); ++i) {
-    std::vector<std::string> lacking = left_out.front();
-    std::erase_if(lacking, [&](const std::string& item) { return std::find(left_out[i].begin(), left_out[i].end(), item) != left_out[i].end(); });
-    if (lacking.empty() || find(options[i].metrics, analysis::named::cost_month) == nullptr) continue;
-    paper.alarms.push_back("The bill of " + options.front().name + " leaves out items that the bill of " + options[i].name +
-                           " includes: " + analysis::listed(lacking) + '.');
-    break;
-  }
-}
-
 // " on AWS and Azure". It is empty if some design runs in no cloud that nines knows.
 std::string clouds_said(const std::vector<PaperOption>& options) {
   std::vector<std::string> titles;
@@ -180,7 +163,6 @@ Paper comparison_paper(const std::vector<Side>& sides, const analysis::ShortAnsw
   add_findings(answer, decision, paper);
   for (const Wording& alarm : answer.alarms) paper.alarms.push_back(alarm.fact);
   if (!decision.has_one_downtime_cost) paper.alarms.emplace_back("The designs have different costs of downtime, so their totals cannot be compared.");
-  warn_of_unequal_scopes(options, paper);
   if (!decision.has_one_load && decision.kind != Decision::Kind::unlike) paper.alarms.emplace_back("The designs have different loads.");
   if (const Scenario* scenario = options.front().scenario;
       scenario != nullptr && decision.has_one_load && demand_of(scenario->clusters[options.front().cluster]) > 0) {

@@ -326,6 +326,8 @@ void Overview::choose_pick(const EachRow& rows) {
   const Figures* cheapest = weigh_designs(fitting);
   const Figures* chosen = cheapest == nullptr ? nullptr : safest_at_same_cost(*cheapest, std::move(fitting), rows);
   outranked_.reset();
+  unequal_bills_ = chosen == nullptr ? "" : unequal_bills_said(chosen->point);
+  if (!unequal_bills_.empty()) return pick_.reset();
   if (cheapest != nullptr && chosen != cheapest) outranked_ = cheapest->point;
   const bool needs_no_expectations = chosen != nullptr && chosen->verdict == analysis::DesignVerdict::Kind::met && (varies_only_timeout() || is_by_total());
   if (chosen == nullptr || !chosen->has_figures || (!pick_ && !needs_no_expectations)) return pick_.reset();
@@ -392,7 +394,7 @@ bool Overview::is_on_shortlist(std::uint64_t point) const {
 bool Overview::is_on_frontier(std::uint64_t point) const { return figures_at(point).is_on_frontier; }
 
 bool Overview::is_best(std::uint64_t point) const {
-  if (!has_conditions()) return pick_ && pick_->point == point;
+  if (!has_conditions() || !unequal_bills_.empty()) return pick_ && pick_->point == point;
   const auto best = best_.find(parts_of(*space_, point).conditions);
   return best != best_.end() && best->second == point;
 }

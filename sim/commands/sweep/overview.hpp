@@ -76,6 +76,8 @@ class Overview {
   };
   const std::optional<Pick>& pick() const { return pick_; }  // Empty without expectations or totals, unless only the election timeout varies.
   bool is_by_total() const { return is_by_total_; }
+  // A sentence if the cheapest design may be so only because its bill leaves something out. No design is then the pick or the best.
+  const std::string& unequal_bills() const { return unequal_bills_; }
 
   // Why the pick is recommended, or comes closest. There must be a pick.
   struct Reason {
@@ -139,6 +141,7 @@ class Overview {
   void prefer_safer_best(const EachRow& rows);
   const Figures* safest_at_same_cost(const Figures& first, Tie fitting, const EachRow& rows) const;
   void choose_pick(const EachRow& rows);
+  std::string unequal_bills_said(std::uint64_t cheapest) const;
   // The designs that extremes() names, and those among which it chooses, by price.
   struct Extremes {
     std::vector<const Figures*> all;
@@ -180,6 +183,7 @@ class Overview {
   double years_ = 0;
   std::string money_;  // "USD/month". Empty if no point has a bill.
   bool one_currency_ = true;
+  std::string unequal_bills_;
   std::vector<Line> lines_;
   std::optional<Pick> pick_;
   std::uint64_t pick_left_out_ = 0;                                // The number of conditions under which the pick's design has no point.

@@ -3,6 +3,7 @@
 #include "analysis/report/verdict_scope.hpp"
 #include "analysis/report/whole_and_parts.hpp"
 #include "sim/commands/sweep/overview.hpp"
+#include "sim/run/bill/bill_of.hpp"
 #include "sim/run/bill/yearly_total.hpp"
 #include "sim/run/figures/machine_notes.hpp"
 
@@ -63,6 +64,30 @@ std::vector<ChangeOfChoice> changes_along(const Space& space, const std::map<std
 
 }  // namespace
 
+// Only an axis can change what a bill covers, so the rivals are the designs that differ in one axis.
+std::string Overview::unequal_bills_said(std::uint64_t cheapest) const {
+  constexpr std::size_t most_values = 12;  // Longer axes are ranges of one number.
+  const auto bill_at = [&](std::uint64_t point) -> Result<Priced> {
+    const bool is_rival = std::ranges::binary_search(points_, point, {}, &Figures::point) && figures_at(point).verdict <= analysis::DesignVerdict::Kind::undecided;
+    const std::optional<Scenario> scenario = is_rival ? space_->without_trace(point).value_or(std::nullopt) : std::nullopt;
+    return scenario ? bill_of(*scenario) : fail(Place{}, "no rival");
+  };
+  const Result<Priced> own = bill_at(cheapest);
+  std::uint64_t stride = space_->points();
+  for (std::size_t axis = 0; own && axis < space_->dimensions().size(); ++axis) {
+    const Dimension& dimension = space_->dimensions()[axis];
+    stride /= dimension.labels.size();
+    const std::uint64_t first = cheapest - space_->coordinates(cheapest)[axis] * stride;
+    for (std::size_t value = 0; !dimension.is_condition && value < std::min(most_values, dimension.labels.size()); ++value) {
+      const Result<Priced> rival = bill_at(first + value * stride);
+      if (const auto items = rival ? unbilled_items(*own, *rival) : std::vector<std::string>(); !items.empty())
+        return fmt::format("The bill of '{}' leaves out {}, so no design is recommended. Describe the same items in each design.",
+                           AxisWords(*space_).design(cheapest), analysis::listed(items));
+    }
+  }
+  return {};
+}
+
 void Overview::add_changes(analysis::ShortAnswer& answer) const {
   constexpr std::size_t most_changes = 5;
   const AxisWords words(*space_);
@@ -109,7 +134,7 @@ bool Overview::is_down_less(const Figures& one, const Figures& other) {
 }
 
 std::optional<Overview::Extremes> Overview::find_extremes() const {
-  if (pick_ || best_.size() != 1 || !one_currency_) return std::nullopt;
+  if (pick_ || best_.size() != 1 || !one_currency_ || !unequal_bills_.empty()) return std::nullopt;
   std::vector<const Figures*> all = comparable();
   std::erase_if(all, [](const Figures* figures) { return figures->verdict != analysis::DesignVerdict::Kind::met || figures->is_passed_over; });
   if (all.size() < 2) return std::nullopt;
@@ -293,9 +318,9 @@ analysis::ShortAnswer Overview::answer(const std::string& name) const {
   answer.alarms = left_out_said(scope().left_out);
   const bool works_nowhere = !pick_ && verdict_of_fit() == analysis::Verdict::failed;
   if (works_nowhere) answer.alarms.push_back(fmt::format("No design works and is supported{}.", has_conditions() ? " under all conditions" : ""));
-  if (has_conditions() && designs_ > 1) add_changes(answer);
+  if (has_conditions() && designs_ > 1 && unequal_bills_.empty()) add_changes(answer);
   if (points_.empty()) answer.alarms.emplace_back("No design is left, because 'where' or --only excludes them all.");
-  if (pick_ || (lines_.empty() && good_ > 1 && !works_nowhere)) add_pick(answer);
+  if (pick_ || (lines_.empty() && good_ > 1 && !works_nowhere && unequal_bills_.empty())) add_pick(answer);
   add_alarms(answer);
   return answer;
 }

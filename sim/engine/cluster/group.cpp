@@ -214,16 +214,6 @@ void Group::advance_by_one(const Plan& plan, raft::Output& scratch) {
   fast_forward_.take_timeout();
 }
 
-raft::Index Group::propose(const Plan& plan, Instant t, raft::Member member, std::int64_t bytes, raft::Output& scratch) {
-  const Context c(plan, partition_, scratch);
-  run_until(c, t);
-  if (!has(environment_.running(), member) || cores_[member].role() != raft::Role::leader) return 0;
-  const raft::Index before = cores_[member].log().last_index();
-  step(c, member, raft::Propose{1, bytes});
-  const raft::Index after = cores_[member].log().last_index();
-  return after > before ? after : 0;
-}
-
 std::uint64_t Group::digest() const {
   Hash hash;
   hash.add(environment_.alive);

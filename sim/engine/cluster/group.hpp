@@ -73,8 +73,6 @@ class Group {
   void rebalance(const Plan& plan, Instant t, raft::Output& scratch);
   // Whether rests() holds and that member leads, so that rebalance() would do nothing.
   bool is_balanced(const Plan& plan) const;
-  // A client's request reaches `member`. Returns the index of its entry, or 0 if the member does not lead or is handing over.
-  raft::Index propose(const Plan& plan, Instant t, raft::Member member, std::int64_t bytes, raft::Output& scratch);
   // Removes all voters except `kept` by force. Those must stop in the same instant and lose their disks. When they run
   // again, they are added as new members. Nothing happens if none of `kept` votes.
   void force(const Plan& plan, Instant t, MemberSet kept, std::uint16_t cause, raft::Output& scratch);
@@ -153,10 +151,9 @@ class Group {
   Duration calm_time() const { return fast_forward_.skipped(); }
   // The window that is simulated after a jump.
   Duration look_back() const { return fast_forward_.bounds().window; }
-  // For tests: see parts::FastForward::guess().
-  void jump_to_edge(raft::Core::Edge edge) { fast_forward_.guess(edge); }
 
  private:
+  friend struct GroupProbe;  // In tests/support.
   using Context = parts::Context;
   using Pending = parts::Pending;
   // What a member was before a step.

@@ -198,4 +198,10 @@ Result<Priced> bill_of(const Scenario& scenario, std::optional<double> down) {
   return billing::finished(billing::Draft(scenario), down);
 }
 
+std::vector<std::string> unbilled_items(const Priced& own, const Priced& rival) {
+  std::vector<std::string> items = own.left_out;
+  std::erase_if(items, [&](const std::string& item) { return std::ranges::count(rival.left_out, item) > 0; });
+  return items;
+}
+
 }  // namespace nines::scenarios

@@ -31,4 +31,7 @@ struct Priced {
 // currency without an exchange rate.
 Result<Priced> bill_of(const Scenario& scenario, std::optional<double> down = {});
 
+// The items that a bill leaves out, although the bill of a rival has them. Such a bill wins no comparison.
+std::vector<std::string> unbilled_items(const Priced& own, const Priced& rival);
+
 }  // namespace nines::scenarios

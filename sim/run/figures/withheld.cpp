@@ -59,8 +59,8 @@ bool affects(Harm harm, const Metric& metric) {
     case Harm::features: return is_of_features(name, *known);
     case Harm::outages: return is_of_outages(name, *known);
     case Harm::outages_and_data: return is_of_outages(name, *known) || known->name.find("data_loss.") != std::string_view::npos;
+    case Harm::service:
     case Harm::writes: return known->section == "load" || is_of_outages(name, *known) || is_of_recovery(name, *known);
-    case Harm::service: return is_of_outages(name, *known) || is_of_recovery(name, *known);
   }
   return false;
 }

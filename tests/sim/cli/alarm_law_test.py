@@ -32,8 +32,7 @@ OWN_CONTROLLERS = ["topology.nodePools.own={zones: eu-west-1/*, nodes: 3}", "clu
 TOPICS = "cluster.topics=[{name: orders, partitions: 2}, {name: __consumer_offsets, partitions: 1, replication: %d}]"
 REQUESTS = ["requests.succeeded"]
 OUTAGES = [*REQUESTS, "uptime.all", "downtime.minutes_per_year", "quorum_loss.per_year", "demand_met"]
-SERVICE = [*OUTAGES, "rto", "loss.zone.seconds"]
-WRITES = [*SERVICE, "throughput.*", "latency.p99"]
+SERVICE = [*OUTAGES, "rto", "loss.zone.seconds", "throughput.*", "latency.p99"]
 UPTIME = ["uptime.all"]
 FEATURES = ["capability.*.uptime"]
 HIGHER_IS_BETTER = re.compile(r"uptime|requests.succeeded|demand_met|survives|throughput")
@@ -47,8 +46,8 @@ PROBLEMS = {
     "clients": ("kafka", [], ["cluster.client.way=gateway"], SERVICE),
     "minimum_above_replicas": ("kafka", ["cluster.inSync.capsMinimum=false"], ["cluster.inSync.minReplicas=4"], SERVICE),
     "timers": ("etcd", [], ["cluster.raft.electionTimeout=200ms"], SERVICE),
-    "cpu_request": ("etcd", [], ["cluster.resources={cpu: 2, requests: {cpu: 3}}"], WRITES),
-    "memory_request": ("etcd", [], ["cluster.resources={memory: 2Gi, requests: {memory: 3Gi}}"], WRITES),
+    "cpu_request": ("etcd", [], ["cluster.resources={cpu: 2, requests: {cpu: 3}}"], SERVICE),
+    "memory_request": ("etcd", [], ["cluster.resources={memory: 2Gi, requests: {memory: 3Gi}}"], SERVICE),
     "heap": ("camunda", [], ["cluster.resources={memory: 4Gi, heap: 5Gi}"], OUTAGES),
     "heap_of_connectors": ("camunda", [PARTS], ["cluster.components.connectors.resources={memory: 4Gi, heap: 5Gi}"], FEATURES),
     "disruption_budget": ("etcd", [], ["operations.maxUnavailable=2"], OUTAGES),
@@ -61,8 +60,8 @@ PROBLEMS = {
     "backup_interval": ("etcd", ["operations.backup={every: 1h, takes: 1h}"], ["operations.backup={every: 5min, takes: 61min}"], ["rpo"]),
     "recovery_region": ("etcd", [], ["operations.recoveryRegion=eu-west-1"], ["rpo", "loss.region_destroyed.data"]),
     "disks_in_memory": ("etcd", [], [POOL + "disk.type=memory"], ["data_loss.per_year"]),
-    "quota": ("etcd", [], ["cluster.state=6GiB"], WRITES),
-    "write_size": ("etcd", [], ["cluster.load={appends: 1/s, size: 4MiB}"], WRITES),
+    "quota": ("etcd", [], ["cluster.state=6GiB"], SERVICE),
+    "write_size": ("etcd", [], ["cluster.load={appends: 1/s, size: 4MiB}"], SERVICE),
     "memory": ("camunda", [], ["cluster.footprint.memoryPerReplica=20Gi"], OUTAGES),
     "pods": ("camunda", ["operations.platform=kubernetes"], ["cluster.resources={requests: {cpu: 12}}"], SERVICE),
     "probe": ("camunda", ["cluster.state=2GiB"], ["cluster.start.probe=2s"], SERVICE),
@@ -240,6 +239,20 @@ class AlarmLaw(unittest.TestCase):
                             (["incident"], 3), (["validate"], 4)):
             self.assertEqual(self.nines(words[0], "typo.yaml", *words[1:]).returncode, code, words)
         self.assertFalse((self.folder / "none.yaml").exists())
+
+    def test_a_page_shows_no_incident_on_an_unknown_machine(self):
+        self.write("camunda")
+        for machine, has_film in (("m6i.2xlarge", True), ("m6i.lrage", False)):
+            self.nines("run", "law.yaml", "--method=exact", f"--set={POOL}type={machine}", "-o", "page.html")
+            self.assertEqual('"incident":{' in (self.folder / "page.html").read_text(), has_film, machine)
+
+    def test_explain_shows_no_part_of_a_withheld_figure(self):
+        self.write("camunda")
+        parts = ("Quorum losses cause", "Downtime by failure mode", "Fussell-Vesely", "Sensitivity:", "Latency")
+        sound, broken = (self.nines("explain", "law.yaml", "--full", "--set=cluster.state=2GiB", *more).stdout
+                         for more in ((), ["--set=cluster.start.probe=2s"]))
+        self.assertEqual([part for part in parts if part in sound], list(parts))
+        self.assertEqual([part for part in parts if part in broken], [])
 
     def test_run_solves_a_design_whose_simulation_would_be_too_short(self):
         quiet = "cluster: {profile: cockroachdb, brokers: 3, partitions: 3, replication: 3, load: {appends: 0.2/s}}"

@@ -1,4 +1,4 @@
-"""The writer of an external database: its failover counts in the table, the RTO, incidents and the advice."""
+"""The writer of a database: its failover counts in the table, the RTO, incidents and the advice."""
 import json
 import os
 import pathlib
@@ -78,6 +78,23 @@ class DatabaseWriter(unittest.TestCase):
                 lost = {row["capability"]: row["length"] for row in incident["capabilities"]["rows"]}
                 self.assertAlmostEqual(lost["monitor-in-operate"], down_s, delta=1)
 
+    def test_a_database_in_one_region_fails_over_without_the_key(self):
+        places = {"node": "nodes-0", "zone": "eu-central-1/a"}
+        for runs, scope, down_s in (("external", "zone", 90), ("process", "zone", 30), ("process", "node", 30)):
+            with self.subTest(runs=runs, scope=scope):
+                text = (SCENARIO % ("", scope)).replace("runs: external", f"runs: {runs}, replicas: 3")
+                text = text.replace("[a, b]}, {name: eu-west-1, zones: [a]}, {name: eu-north-1, zones: [a]}", "[a, b, c]}")
+                (self.folder / "c.yaml").write_text(text.replace("eu-west-1/a, eu-north-1/a", "eu-central-1/b, eu-central-1/c"))
+                self.assertAlmostEqual(self.figures("run c.yaml --method exact")[f"loss.{scope}.database"], down_s)
+                incident = self.call(f"incident c.yaml --fault it --on {places[scope]} --for 30min --format json")
+                lost = {row["capability"]: row["length"] for row in incident["capabilities"]["rows"]}
+                self.assertAlmostEqual(lost["monitor-in-operate"], down_s, delta=1)
+                # Overlapping faults cause more downtime than the failovers, so the failover time is varied.
+                slower = " --set cluster.components.secondaryStorage.writer.zoneFailoverTakes=10min"
+                for method in "--method exact", "--method simulate --replications 40":
+                    usual, slow = (self.figures(f"run c.yaml {method}{more}")["capability.monitor-in-operate.uptime"] for more in ("", slower))
+                    self.assertAlmostEqual((usual - slow) * 365.25 * 86400 / 20, 600 - down_s, delta=0.15 * 600)
+
     def test_a_slow_promotion_fills_the_disks_only_until_it_is_done(self):
         self.write("regionFailoverTakes: 20h")
         load = " --set cluster.load.processInstances=100/s --set faults.it.duration=3days"
@@ -103,7 +120,7 @@ class DatabaseWriter(unittest.TestCase):
         self.assertIn("there is no zone named 'eu-central-1/c'", self.call("validate c.yaml", code=3))
         self.write("regionFailover: none, regionFailoverTakes: 1min")
         self.assertIn("has no effect without a failover", self.call("validate c.yaml"))
-        own = "validate c.yaml --set cluster.components.secondaryStorage.runs=process"
+        own = "validate c.yaml --set cluster.components.secondaryStorage.runs=process --set cluster.components.secondaryStorage.replicas=1"
         self.assertIn("has no effect unless the component runs as an external service", self.call(own))
 
     def test_the_advice_asks_for_the_failover_that_its_rto_needs(self):

@@ -43,6 +43,19 @@ class LikeForLike(unittest.TestCase):
                 self.assertRegex(answer, f"The bills cover different items. The bill of part leaves out {item}")
                 self.assertNotRegex(answer, "Recommended|a month (more|less)|(more|less) per month")
 
+    def test_no_design_of_a_sweep_wins_if_its_bill_lacks_an_item(self):
+        for item, keys in ITEMS.items():
+            for conditions in ("", "--vary load=5/s,10/s"):
+                with self.subTest(item=item, conditions=conditions):
+                    axes = f"sweep: {{axes: {{costs: [{{}}, {{{keys}}}], cluster.partitions: [3, 6]}}}}"
+                    self.write("mixed", "m6i.xlarge", f"cluster: {CLUSTER}\n{axes}")
+                    answer = self.nines(f"sweep mixed.yaml --full {conditions}")
+                    self.assertRegex(answer, f"The bills cover different items. The bill of '.*' leaves out {item}")
+                    self.assertNotRegex(answer, "Recommended|Cheapest|Best|Safe choice")
+        command = [os.environ["NINES"], "sweep", "mixed.yaml", "--method", "exact", "--write", "best.yaml"]
+        self.assertEqual(subprocess.run(command, cwd=self.folder, capture_output=True).returncode, 2)
+        self.assertFalse((self.folder / "best.yaml").exists())
+
     def test_the_cheaper_design_wins_if_both_bills_have_the_same_items(self):
         for name, machine in (("small", "m6i.large"), ("large", "m6i.xlarge")):
             self.write(name, machine, f"cluster: {CLUSTER}\ncosts: {{{', '.join(ITEMS.values())}}}")
@@ -53,6 +66,7 @@ class LikeForLike(unittest.TestCase):
         one, three = (row["metrics"]["cost.month"]["value"] for row in answer["board"]["rows"] if row["keys"][0] == "50/s")
         priced = [effect for effect in answer["board"]["effects"] if " costs " in effect]
         self.assertEqual(len(priced), 1, priced)
+        self.assertEqual(answer["board"]["headline"], "Best at load 50/s: 1 zone")
         self.assertIn(f"With 3 zones instead of 1, the design costs {round(three) - round(one)} USD more", priced[0])
 
     def test_designs_are_ranked_and_not_their_clusters(self):

@@ -364,8 +364,8 @@ struct Table<ComponentDocument> {
         optional_field<Flag, &ComponentDocument::inbound>("inbound", "Only for Connectors: whether inbound connectors run. Default: true."),
         optional_field<Object<WriterDocument>, &ComponentDocument::writer>(
             "writer",
-            "Only for an external service: where its primary server (the writer) runs, and how it fails over. In a "
-            "multi-region cluster, a relational database is assumed to have a single writer even if you omit this key."),
+            "For an external service, or a database with several replicas: where its primary server (the writer) runs, and how it "
+            "fails over. A relational database is assumed to have a single writer even if you omit this key."),
     };
     return all;
   }

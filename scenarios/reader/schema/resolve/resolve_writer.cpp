@@ -1,6 +1,7 @@
 #include "scenarios/reader/schema/resolve/resolve_writer.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@ struct UsualFailover {
   const char* source;
 };
 constexpr UsualFailover to_another_zone{{By::automatic, 90s}, "Amazon RDS User Guide, Multi-AZ: typically 60 to 120 s"};
+constexpr UsualFailover to_another_node{{By::automatic, 30s}, "Patroni's dynamic configuration, the default of ttl"};
 constexpr UsualFailover to_another_region{{By::automatic, 3min}, "assumption: detection, and a promotion in another region"};
 constexpr UsualFailover promotion_by_hand{{By::hand, usual_promotion_by_hand}, "assumption: an alarm, a decision and the promotion"};
 
@@ -39,11 +41,13 @@ class WriterResolver {
       const auto own = std::ranges::find_if(written, [&](const ComponentDocument& one) { return *one.name == component.spec.name; });
       const bool is_given = own != written.end() && own->writer;
       path_ = section + '.' + component.spec.name + ".writer";
-      if (component.of_management || component.spec.runs != Runs::external) {
-        if (is_given) context_.warning(own->name.place, "'" + path_ + "' has no effect unless the component runs as an external service");
-      } else if (is_given || (is_database(component) && spans_regions())) {
-        component.writer = writer_of(is_given ? own->writer.value_or(WriterDocument{}) : WriterDocument{});
-        if (component.writer) component.writer->is_assumed = !is_given;
+      const bool has_own_standby = component.spec.runs == Runs::process && component.spec.replicas > 1 && is_database(component);
+      if (component.of_management || (component.spec.runs != Runs::external && !has_own_standby)) {
+        if (is_given)
+          context_.warning(own->name.place,
+                           "'" + path_ + "' has no effect unless the component runs as an external service, or is a database with several replicas");
+      } else if (is_given || has_own_standby || (is_database(component) && spans_zones())) {
+        component.writer = writer_of(is_given ? own->writer.value_or(WriterDocument{}) : WriterDocument{}, component.spec.runs);
       }
     }
   }
@@ -56,7 +60,7 @@ class WriterResolver {
   bool has_brokers_outside(const std::string& region) const {
     return std::ranges::any_of(occupied_, [&](const std::string& zone) { return region_part_of(zone) != region; });
   }
-  bool spans_regions() const { return !occupied_.empty() && has_brokers_outside(region_part_of(occupied_.front())); }
+  bool spans_zones() const { return std::ranges::adjacent_find(occupied_, std::not_equal_to()) != occupied_.end(); }
 
   // Camunda wants the writer where the leaders are (camunda-docs of 8.10, multi-region-rdbms.md@0625473, Requirements).
   std::string usual_zone() const {
@@ -66,14 +70,17 @@ class WriterResolver {
     return found != occupied_.end() ? *found : occupied_.front();
   }
 
-  std::optional<Component::Writer> writer_of(const WriterDocument& written) {
+  std::optional<Component::Writer> writer_of(const WriterDocument& written, Runs runs) {
     if (occupied_.empty()) return std::nullopt;
     const std::string zone = written.zone.ok ? *written.zone : usual_zone();
     if (std::ranges::count(zones_, zone) == 0) {
       context_.error(written.zone.place, "there is no zone named '" + zone + "'" + did_you_mean(zone, zones_, context_));
       return std::nullopt;
     }
-    if (!written.zone.given) context_.explain_default(path_ + ".zone", zone, "assumption: the first zone of the brokers with the highest priority");
+    if (runs == Runs::process)
+      ignore(written.zone, "zone", "because the first replica of the database is its writer");
+    else if (!written.zone.given)
+      context_.explain_default(path_ + ".zone", zone, "assumption: the first zone of the brokers with the highest priority");
     const std::string region = region_part_of(zone);
     Failover from_region{};
     if (has_brokers_outside(region)) {
@@ -85,8 +92,10 @@ class WriterResolver {
     }
     // Without a second zone in its region, the standby is in another region.
     const bool has_second_zone = std::ranges::count(zones_, region, region_part_of) > 1;
-    const UsualFailover usual = has_second_zone ? to_another_zone : UsualFailover{from_region, "as regionFailover, because the region has one zone"};
-    return Component::Writer{zone, failover_of("zoneFailover", written.zone_failover, written.zone_failover_takes, usual, to_another_zone), from_region};
+    const UsualFailover nearby = runs == Runs::process ? to_another_node : to_another_zone;
+    const UsualFailover usual =
+        has_second_zone || runs == Runs::process ? nearby : UsualFailover{from_region, "as regionFailover, because the region has one zone"};
+    return Component::Writer{zone, failover_of("zoneFailover", written.zone_failover, written.zone_failover_takes, usual, nearby), from_region};
   }
 
   Failover failover_of(const std::string& key, const Written<By>& by, const Written<Duration>& takes, UsualFailover usual, UsualFailover automatic) {

@@ -112,7 +112,8 @@ std::string reason_for_choice(const Advice& advice) {
   std::vector<std::string> limits;
   if (passes_over_layout(advice)) limits.emplace_back("use at least 3 zones");
   if (!needs.start && !needs.allows_more_regions()) limits.emplace_back("stay in one region");
-  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0) limits.emplace_back("do not need tiered storage");
+  if (std::ranges::count(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind) > 0)
+    limits.emplace_back("keep the storage of your scenario");
   if (!limits.empty()) words += ". By default, nines recommends only designs that " + analysis::listed(limits);
   words += needs.lasting ? ". Its locations, partitions and replicas also suit year 3." : ".";
   if (analysis::requests_caveat(advice.choice.value().verdict).empty()) return words;

@@ -44,6 +44,12 @@ std::string option_title(const Design& design, const Needs& needs) {
   return analysis::capitalized(title);
 }
 
+std::string storage_option(const Design& design, const Needs& needs) {
+  if (product_of(needs).has_topics())
+    return design.local_retention > 0s ? " --only tiered=yes" : " --only tiered=no";
+  return has_database(design) ? " --storage rdbms" : " --storage elasticsearch";
+}
+
 std::string manual_work_said(const Scenario& scenario, std::size_t cluster) {
   const Operations operations = scenario.operations.value_or(Operations{});
   const std::string region = has_own_sites(scenario) ? "site" : "region";

@@ -86,12 +86,30 @@ std::optional<Candidate> Adviser::slowly_rebuilt(const Candidate& design) {
   return is_cheaper && rebuild_time(*slow->evaluation, choices_.cluster) > *limit ? slow : std::nullopt;
 }
 
-// Tiered storage is another system for the team to run, so it is shown and never chosen unasked. The layout
-// is that of the choice, so they share their availability. With less to copy, slower machines may be enough.
+// Assumption: consumers that stop in the evening and return in the morning should still read from the disks.
+std::optional<Duration> searched_local_retention(Needs needs, const Catalogs& catalogs) {
+  const ProfileEntry* profile = catalogs.profile(needs.profile);
+  settle_product(needs, catalogs);
+  if (profile == nullptr || needs.start || !has_long_rebuilds(needs)) return std::nullopt;
+  const Duration local = std::min<Duration>(working_day, needs.rebuild.value_or(working_day));
+  const bool saves_space = needs.log_retention.value_or(profile->footprint.retention) >= 2 * local;
+  return saves_space ? std::optional(local) : std::nullopt;
+}
+
+std::string chosen_tiers_said(const Design& design) {
+  if (design.local_retention == 0s) return {};
+  return fmt::format(
+      " Use tiered storage, which needs a plugin for your object store, and keep the last {} on the disks "
+      "(remote.storage.enable=true, local.retention.ms={}).",
+      analysis::exact_time_said(seconds(design.local_retention)), design.local_retention / 1ms);
+}
+
+// A scenario to improve keeps its storage and its disks, so this variant is only shown. The layout is that of the
+// choice, so they share their availability. With less to copy, slower machines may be enough.
 std::optional<Candidate> Adviser::with_tiered_storage(const Candidate& choice) {
   constexpr double notable_saving = 0.05;
   const Cluster& cluster = choice.evaluation->scenario().clusters[choices_.cluster];
-  if (!has_long_rebuilds(needs_) || tiered_bytes(cluster) > 0) return std::nullopt;
+  if (!needs_.start || !has_long_rebuilds(needs_) || tiered_bytes(cluster) > 0) return std::nullopt;
   const double retained_s = mean_retained_s(cluster);
   const Duration limit = rebuild_limit(needs_).value_or(working_day);
   const auto has_same_layout = [&](std::uint64_t other) {

@@ -12,6 +12,13 @@ namespace nines::scenarios {
 // It is 0 unless the cluster has in-sync replicas.
 Duration rebuild_time(const Evaluation& design, std::size_t cluster);
 
+// How long the disks keep the log in a search with tiered storage. Absent if there is no such search, because the
+// product has no tiered storage, the log is kept only briefly, or the scenario to improve decides it.
+std::optional<Duration> searched_local_retention(Needs needs, const Catalogs& catalogs);
+
+// What the team runs differently if the search has chosen tiered storage. It begins with a blank, or is empty.
+std::string chosen_tiers_said(const Design& design);
+
 Alternative tiered_option(const Candidate& tiered, const Needs& needs, const Offer& offer);
 
 Reason slower_rebuild_reason(const Advice& advice);  // It needs Advice::slowly_rebuilt.

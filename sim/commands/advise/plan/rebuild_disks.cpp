@@ -25,7 +25,8 @@ class Rebuild {
       : written_per_s_(layout.copies > 1 ? layout.most_replicas * measured.log_bytes_per_s / layout.partitions
                                          : 0),
         sent_per_s_(std::min(layout.most_replicas, layout.brokers - 1) * measured.transfer_bytes_per_s),
-        retention_s_(seconds(measured.footprint.retention)),
+        retention_s_(seconds(measured.footprint.retention) + measured.open_segment_bytes * layout.partitions /
+                                                                 std::max(1.0, measured.log_bytes_per_s)),
         limit_s_(seconds(limit)) {}
 
   // A rate of 0 stands for a disk without a limit. `growth` multiplies the load.

@@ -10,6 +10,7 @@
 #include "sim/commands/advise/installation.hpp"
 #include "sim/commands/advise/plan/growth.hpp"
 #include "sim/commands/advise/plan/option_words.hpp"
+#include "sim/commands/advise/plan/rebuild.hpp"
 #include "sim/run/earlier_work.hpp"
 #include "sim/run/evaluation.hpp"
 
@@ -33,8 +34,11 @@ std::vector<Needs> variants_of(Needs needs, const Catalogs& catalogs) {
   const ProfileEntry* profile = catalogs.profile(needs.profile);
   if (profile != nullptr && !needs.start) settle_scope(needs, profile->support);
   needs.prefers_database = false;
+  needs.local_retention = 0s;
   std::vector<Needs> all(std::max<std::size_t>(1, needs.platforms.size()), needs);
   for (std::size_t i = 0; i < needs.platforms.size(); ++i) all[i].platform = needs.platforms[i];
+  if (const std::optional<Duration> local = searched_local_retention(needs, catalogs))
+    for (const Needs& one : std::vector(all)) all.emplace_back(one).local_retention = *local;
   if (profile == nullptr || !may_choose_storage(needs, profile->support)) return all;
   for (const Needs& one : std::vector(all)) all.emplace_back(one).prefers_database = true;
   return all;
@@ -53,7 +57,7 @@ struct Finalist {
   }
 };
 
-// The best design of each other platform. If PostgreSQL has won, the best one with Elasticsearch follows.
+// The best design of each other platform. If PostgreSQL or tiered storage has won, the best one without it follows.
 std::vector<Alternative> runners_up(const std::vector<Finalist>& ranked) {
   const Finalist& winner = ranked.front();
   std::vector<Alternative> all;
@@ -61,12 +65,13 @@ std::vector<Alternative> runners_up(const std::vector<Finalist>& ranked) {
   for (const Finalist& one : ranked)
     if (seen.insert(one.needs.runs_on()).second) all.push_back(one.best);
   for (const Finalist& one : ranked) {
-    const bool differs =
-        has_database(winner.best.candidate.design) && !has_database(one.best.candidate.design);
+    const Design &won = winner.best.candidate.design, &own = one.best.candidate.design;
+    const bool lacks_tiers = won.local_retention > own.local_retention;
+    const bool differs = lacks_tiers || (has_database(won) && !has_database(own));
     if (!winner.fits() || !differs || one.needs.runs_on() != winner.needs.runs_on()) continue;
     Alternative& other = all.emplace_back(one.best);
-    other.title += " with Elasticsearch";
-    other.options = one.fits() ? " --storage elasticsearch" : "";
+    other.title += lacks_tiers ? " without tiered storage" : " with Elasticsearch";
+    other.options = one.fits() ? storage_option(own, one.needs) : "";
     other.kind = Alternative::Kind::storage;
   }
   return all;
@@ -132,9 +137,13 @@ Result<std::unique_ptr<Adviser>> Adviser::of(const Needs& needs, const Catalogs&
     Result<Needs> first = of_first_year(variant, catalogs, options);
     auto adviser = first ? for_first_year(*first, catalogs, is_likely ? options : for_choice_only(options))
                          : fail(first.error());
-    if (!adviser && variant.prefers_database) continue;  // --only may allow no design with a database.
+    // --only may exclude a kind of storage, and a log may be too large for disks alone.
+    if (!adviser && (variant.prefers_database || variants.back().local_retention > 0s)) continue;
     if (!adviser || variants.size() == 1) return adviser;
-    if (std::optional<Alternative> best = (*adviser)->best_design())
+    std::optional<Alternative> best = (*adviser)->best_design();
+    const bool lacks_price =
+        best && variant.local_retention > 0s && !std::isfinite(best->candidate.figures.cost);
+    if (best && (ranked.empty() || !lacks_price))
       ranked.push_back({*first, std::move(*best),
                         is_likely || options.detail == Detail::choice ? std::move(*adviser) : nullptr});
   }

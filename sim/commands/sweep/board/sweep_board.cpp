@@ -98,6 +98,10 @@ class SweepBoard {
       question.most_rows =
           std::min({most_rows_, relevant + 1, has_conditions_ ? most_rows_ : rows_of_a_large_sweep});
     analysis::board::Board board = board_of(question);
+    if (!overview_.unequal_bills().empty()) {
+      board.headline = analysis::board::unequal_bills_headline;
+      board.sentences = {overview_.unequal_bills()};
+    }
     std::vector<AxisEffect> largest_first = effects;
     std::ranges::stable_sort(largest_first, std::greater(), &AxisEffect::weight);
     for (const AxisEffect& effect : largest_first)
@@ -238,6 +242,7 @@ class SweepBoard {
       if (taken.insert(point).second) question.designs.push_back(read_.at(point));
     question.others = designs_ - question.designs.size();
     if (overview_.is_by_total()) question.basis = analysis::board::Question::Basis::total;
+    if (!overview_.unequal_bills().empty()) question.kind = analysis::board::Question::Kind::unlike;
     if (has_conditions_ || !overview_.pick()) return question;
     question.chosen = 0;
     if (const Overview::Reason reason = overview_.reason(); !reason.is_price)
@@ -293,8 +298,13 @@ class SweepBoard {
     if (!has_conditions_ || !board.is_judged || std::ranges::none_of(space_.dimensions(), is_chosen)) return;
     for (analysis::board::Row& row : board.rows)
       if (row.verdict == "met" && overview_.is_best(row.point.value())) row.standing = "Best";
-    if (!std::ranges::all_of(board.rows, &std::string::empty, &analysis::board::Row::standing))
-      board.sentences.emplace_back("The best design under each condition is marked.");
+    std::vector<std::uint64_t> best;
+    for (const analysis::board::Row& row : board.rows)
+      if (!row.standing.empty()) best.push_back(row.point.value());
+    if (best.empty()) return;
+    board.headline =
+        fmt::format("Best at {}: {}", words_.conditions(best.front()), words_.design(best.front()));
+    board.sentences.emplace_back("The best design under each condition is marked.");
   }
 
   static constexpr std::size_t rows_of_a_large_sweep = 8;

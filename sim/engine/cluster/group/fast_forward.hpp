@@ -10,6 +10,10 @@
 #include "sim/engine/cluster/group/packet_loss_scan.hpp"
 #include "sim/engine/cluster/group/steady_state.hpp"
 
+namespace nines::world {
+struct GroupProbe;
+}
+
 namespace nines::world::parts {
 
 // FastForward decides when a group jumps, and how far. Group::jump() then moves each part.
@@ -70,8 +74,6 @@ class FastForward {
   // With lost packets: whether the group is known to be steady now, and whether its writer stays until `t`.
   bool is_steady_despite_losses(const View& view) const { return scan_.is_harmless_now(view); }
   bool keeps_writer_despite_losses(const Context& c, const View& view, Instant t) { return scan_.is_harmless_until(c, view, bounds_, t); }
-  // Which of the possible states a jump guesses. Tests use both, to show that the guess does not matter.
-  void guess(raft::Core::Edge edge) { edge_ = edge; }
 
   // --- Statistics ---
 
@@ -81,11 +83,12 @@ class FastForward {
   Duration skipped() const { return skipped_; }
 
  private:
+  friend struct world::GroupProbe;
   bool is_on_;
   bool has_heartbeats_ = false, has_timeout_ = false;
   raft::Member asleep_under_ = raft::nobody;
-  bool requires_jump_ = false;  // Only while the group is asleep, and from wake() to the jump.
-  raft::Core::Edge edge_ = raft::Core::Edge::latest;
+  bool requires_jump_ = false;                        // Only while the group is asleep, and from wake() to the jump.
+  raft::Core::Edge edge_ = raft::Core::Edge::latest;  // Which of the possible states a jump guesses.
   Quiet bounds_;
   PacketLossScan scan_;
   // Members without a leader have skipped rounds, each to another instant before this one. No second skip is possible

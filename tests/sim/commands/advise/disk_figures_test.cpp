@@ -27,7 +27,7 @@ TEST(AdvisedDisk, HoldsTheHoursThatTheFileNames) {
   const auto hours_by_explain = [&](int gib) {
     const Scenario scenario = with_disk(gib);
     analysis::Book book;
-    add_load(scenario, to_world(scenario), 0, "", book);
+    add_load(scenario, to_world(scenario), 0, Numbers::with, "", book);
     const auto sheet = std::find_if(book.sheets.begin(), book.sheets.end(), [](const analysis::Table& one) { return one.key == "stuck_exporter"; });
     return sheet == book.sheets.end() ? 0 : sheet->rows.at(0).at(2).value.value() / 3600;
   };

@@ -9,6 +9,16 @@
 #include "sim/commands/advise/price_list.hpp"
 #include "sim/run/source/source.hpp"
 
+namespace nines::scenarios {
+
+struct PriceListProbe {
+  static std::size_t priced(const PriceList& prices) {
+    return static_cast<std::size_t>(std::ranges::count_if(prices.figures_, [](const auto& figures) { return figures.has_value(); }));
+  }
+};
+
+}  // namespace nines::scenarios
+
 namespace nines::scenarios::price_list_test {
 
 struct Listed {
@@ -57,7 +67,7 @@ void expect_the_same_as_with_all_prices(const Needs& needs) {
   for (const PriceList::Limits& limits : {PriceList::Limits{.per_s = needs.load()}, {.cost = 3000, .per_s = 2 * needs.load()}})
     EXPECT_EQ(first_ones(lazy, limits), first_ones(complete, limits));
   EXPECT_EQ(first_ones(lazy, {.per_s = needs.load()}).size(), 10U);
-  EXPECT_LT(lazy.priced(), all.size() * 2 / 3);  // A smaller share of a real search, which has more machine types.
+  EXPECT_LT(PriceListProbe::priced(lazy), all.size() * 2 / 3);  // A smaller share of a real search, which has more machine types.
 }
 
 TEST(PriceList, FindsTheSameBrokersAsWithAllPrices) { expect_the_same_as_with_all_prices({.region = "eu-central-1", .per_s = 200}); }
@@ -72,7 +82,7 @@ TEST(PriceList, PricesAllDesignsIfABoundIsWrong) {
   choices.layouts.back().partitions = 0;
   PriceList lazy(choices, space, 2, {});
   EXPECT_TRUE(lazy.cheapest_valid().has_value());
-  EXPECT_EQ(lazy.priced(), choices.designs());
+  EXPECT_EQ(PriceListProbe::priced(lazy), choices.designs());
 }
 
 }  // namespace nines::scenarios::price_list_test

@@ -18,6 +18,7 @@ using testing::HasSubstr;
 Needs kafka(double bytes_per_s, Duration retention, const char* region = "us-east-1") {
   Needs needs{.region = region, .profile = "kafka-4", .per_s = bytes_per_s / (16 << 10)};
   needs.business.retention = retention;
+  needs.only = {"tiered=no"};
   return needs;
 }
 
@@ -36,18 +37,45 @@ TEST(Rebuild, TheAdviceEndsItWithinAWorkingDayAndPricesTheAlternatives) {
   EXPECT_THAT(advice.scenario, HasSubstr("rebuild.duration <= 8h"));
   EXPECT_THAT(rebuild_line(advice).words, HasSubstr("Meeting the default rebuild limit of 8 h adds"));
 
-  const auto tiered = std::ranges::find(advice.alternatives, Alternative::Kind::tiered, &Alternative::kind);
-  ASSERT_NE(tiered, advice.alternatives.end());
-  const Evaluation own = evaluated(tiered->scenario);
-  EXPECT_LE(rebuild_time(own, 0), working_day);
-  EXPECT_NEAR(own.price().value_or(0), tiered->candidate.figures.cost, 0.5);
-  EXPECT_LT(tiered->candidate.figures.cost, choice.figures.cost);
-
   const Reason slower = slower_rebuild_reason(advice);
   ASSERT_EQ(slower.options, " --rebuild 6days");
   needs.rebuild = 6 * 24h;
   EXPECT_NEAR(advice_for(needs, Adviser::Detail::choice).choice.value().figures.cost, slower.cost.value_or(0), 0.5);
   EXPECT_LT(slower.cost.value_or(0), choice.figures.cost);
+}
+
+TEST(TieredStorage, IsAdvisedIfItIsCheaperAndTheDesignWithoutItIsShown) {
+  for (Needs needs : {kafka(50e6, 72h), kafka(20e6, 168h, "westeurope"), kafka(2e6, 720h, "europe-west1")}) {
+    const double plain = advice_for(needs, Adviser::Detail::choice).choice.value().figures.cost;
+    needs.only.clear();
+    const Advice advice = advice_for(needs);
+    const Candidate& choice = advice.choice.value();
+    EXPECT_TRUE(advice.fits);
+    EXPECT_EQ(choice.design.local_retention, working_day);
+    EXPECT_LT(choice.figures.cost, plain);
+
+    const Evaluation own = evaluated(advice.scenario);
+    EXPECT_LE(rebuild_time(own, 0), working_day);
+    EXPECT_NEAR(own.price().value_or(0), choice.figures.cost, 0.5);
+
+    const auto other = std::ranges::find(advice.alternatives, Alternative::Kind::storage, &Alternative::kind);
+    ASSERT_NE(other, advice.alternatives.end());
+    EXPECT_EQ(other->options, " --only tiered=no");
+    EXPECT_NEAR(other->candidate.figures.cost, plain, 0.5);
+  }
+}
+
+TEST(TieredStorage, MeetsABudgetThatDisksAloneExceed) {
+  Needs needs = kafka(50e6, 72h);
+  needs.budget = cost::Money{13'000'000'000, "USD"};
+  EXPECT_FALSE(advice_for(needs, Adviser::Detail::choice).fits);
+  needs.only.clear();
+  EXPECT_TRUE(advice_for(needs, Adviser::Detail::choice).fits);
+}
+
+TEST(TieredStorage, IsNotSearchedForAShortRetention) {
+  EXPECT_EQ(searched_local_retention(kafka(1e6, 12h), embedded_catalogs()), std::nullopt);
+  EXPECT_EQ(searched_local_retention(kafka(1e6, 16h), embedded_catalogs()), working_day);
 }
 
 TEST(Rebuild, AQuickOneNeedsNoLineAndNoOption) {
@@ -58,7 +86,7 @@ TEST(Rebuild, AQuickOneNeedsNoLineAndNoOption) {
 
 TEST(Rebuild, TheAssumedLimitIsDroppedAloudIfNoDesignMeetsIt) {
   Needs needs = kafka(50e6, 72h);
-  needs.only = {"brokers=3"};
+  needs.only.emplace_back("brokers=3");
   const Advice advice = advice_for(needs, Adviser::Detail::choice);
   EXPECT_TRUE(advice.fits);
   EXPECT_THAT(rebuild_line(advice).words, HasSubstr("None of the searched designs can do it within 8 h"));

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/support/worlds.hpp"
+#include "tests/support/group_probe.hpp"
 
 namespace nines::world {
 namespace gossip_test {
@@ -84,7 +85,7 @@ TEST(Silence, AProposalEndsItAndItReturns) {
   stage.run_until(at(10s));
   Group& g = stage.world.group(PartitionId{0u});
   const raft::Member leader = g.writer();
-  ASSERT_NE(g.propose(*stage.plan, at(10s), leader, 100, stage.world.scratch()), 0u);
+  ASSERT_NE(GroupProbe::propose(g, *stage.plan, at(10s), leader, 100, stage.world.scratch()), 0u);
   stage.run_until(at(10400ms));
   for (raft::Member m = 0; m < 3; ++m) {
     EXPECT_FALSE(g.core(m).quiescent()) << int{m};

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/support/worlds.hpp"
+#include "tests/support/group_probe.hpp"
 
 namespace nines::world {
 namespace group_disk_test {
@@ -300,7 +301,7 @@ TEST(LateFlush, IsFoundOutByTheNewConnectionWhereHeartbeatsDoNotLookAtLogs) {
   Stage stage(o, seed_led_by(o, 0));
   stage.run_until(at(10s));
   Group& group = stage.world.group(first);
-  const raft::Index last = group.propose(*stage.plan, at(10s), 0, 100, stage.world.scratch());
+  const raft::Index last = GroupProbe::propose(group, *stage.plan, at(10s), 0, 100, stage.world.scratch());
   stage.run_until(at(12s));
   EXPECT_EQ(group.core(1).durable(), last);
   stage.run_until(at(13s + 1ns));

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/support/worlds.hpp"
+#include "tests/support/group_probe.hpp"
 
 namespace nines::world {
 namespace group_test {
@@ -306,9 +307,9 @@ TEST(Request, IsTakenByTheLeaderOnlyAndCommittedByTheQuorum) {
   stage.run_until(at(2s));
   Group& g = stage.world.group(PartitionId{0u});
   const raft::Index before = g.core(0).log().last_index();
-  EXPECT_EQ(g.propose(*stage.plan, at(2s), 1, 100, stage.world.scratch()), 0u);
-  EXPECT_EQ(g.propose(*stage.plan, at(2s), 0, 100, stage.world.scratch()), before + 1);
-  EXPECT_EQ(g.propose(*stage.plan, at(2s), 0, 100, stage.world.scratch()), before + 2);
+  EXPECT_EQ(GroupProbe::propose(g, *stage.plan, at(2s), 1, 100, stage.world.scratch()), 0u);
+  EXPECT_EQ(GroupProbe::propose(g, *stage.plan, at(2s), 0, 100, stage.world.scratch()), before + 1);
+  EXPECT_EQ(GroupProbe::propose(g, *stage.plan, at(2s), 0, 100, stage.world.scratch()), before + 2);
   stage.run_until(at(2s) + 10ms);
   for (raft::Member m = 0; m < 3; ++m) EXPECT_EQ(g.core(m).commit(), before + 2);
 }
@@ -320,7 +321,7 @@ TEST(HandOver, GoesToWhomItIsAskedFor) {
     stage.run_until(at(2s));
     Group& g = stage.world.group(PartitionId{0u});
     g.hand_over(*stage.plan, at(2s), 0, no_mode, stage.world.scratch(), target);
-    EXPECT_EQ(g.propose(*stage.plan, at(2s), 0, 100, stage.world.scratch()), 0u) << "no requests meanwhile";
+    EXPECT_EQ(GroupProbe::propose(g, *stage.plan, at(2s), 0, 100, stage.world.scratch()), 0u) << "no requests meanwhile";
     stage.run_until(at(2s) + 20ms);
     EXPECT_EQ(g.writer(), target);
   }
