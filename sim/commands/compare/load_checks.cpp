@@ -200,6 +200,7 @@ Checks load_checks(const Side& base, const Side& head, const GateRules& rules) {
   Checks checks;
   for (const Pair& healthy : pairs_of(base, head, named::throughput_healthy)) {
     if (healthy.base == nullptr || healthy.head == nullptr) continue;
+    if (is_withheld(*healthy.base) || is_withheld(*healthy.head)) continue;  // The checks of the alarms judge its problem.
     const std::optional<double> load_before = load_of_cluster(base, *healthy.base), load_after = load_of_cluster(head, *healthy.head);
     const std::string prefix = metric_prefix(*healthy.head);
     const bool is_assumed = is_load_assumed(head, *healthy.head);

@@ -8,8 +8,8 @@
 namespace nines::scenarios {
 
 std::optional<services::WriterLoss> writer_loss_by(const world::Options& world, std::size_t cluster, const failure::Mode& mode) {
-  using enum failure::Scope;
-  const bool is_of_place = mode.scope == node || mode.scope == rack || mode.scope == zone || mode.scope == region;
+  using failure::Scope;
+  const bool is_of_place = mode.scope == Scope::node || mode.scope == Scope::rack || mode.scope == Scope::zone || mode.scope == Scope::region;
   if (!is_of_place || !services::has_writers(world.services)) return std::nullopt;
   const failure::Site site = world::site_of(world);
   std::vector<failure::Element> places = failure::elements_of(site, mode);

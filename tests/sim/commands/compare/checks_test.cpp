@@ -86,13 +86,19 @@ analysis::Metric without_interval(const std::string& name, double value) {
 Side of_figures(analysis::Metrics metrics) { return {{"made up", std::move(metrics)}, "made-up.json"}; }
 
 TEST_F(DefaultChecks, EqualScenariosPassWhateverIsWrongWithThem) {
-  const Side broken = side({{"cpu: 2", "cpu: 0.25"}, {"64Gi", "1Gi"}, {"<= 5000", "<= 5"}});
+  const Side broken = side({{"cpu: 2", "cpu: 0.25"}, {"memory: 8Gi", "memory: 8Gi\n    heap: 9Gi"}, {"<= 5000", "<= 5"}});
   ASSERT_EQ(broken.alarms.size(), 2u);
   const Gated gated = gate(broken, broken, {.tolerances = {}, .strict = true});
   EXPECT_EQ(analysis::worst(gated.gates), Verdict::passed);
   EXPECT_THAT(gated.unjudged, IsEmpty());
   EXPECT_EQ(gate_called(gated, "the load is sustained").row.remark, "as before");
   EXPECT_EQ(gate_called(gated, "cost.month <= 5").row.remark, "as before");
+}
+
+TEST_F(DefaultChecks, NeverSayThatALoadIsSustainedIfTheThroughputIsNotKnown) {
+  const Gated gated = gate(side(), side({{"64Gi", "1Gi"}}), {});
+  EXPECT_EQ(analysis::worst(gated.gates), Verdict::failed);
+  for (const analysis::Gate& one : gated.gates) EXPECT_THAT(one.text, testing::Not(HasSubstr("is sustained")));
 }
 
 TEST_F(DefaultChecks, StopAClusterThatBecomesTooSmallAtTheLineThatDidIt) {

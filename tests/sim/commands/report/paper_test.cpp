@@ -105,10 +105,11 @@ TEST_F(ComparisonPaper, LeavesATradeOffToTheReaderIfNothingIsExpected) {
   EXPECT_EQ(paper().headline, "Cheapest: both, for 50 USD a month");
 }
 
-TEST_F(ComparisonPaper, WarnsIfTheFirstBillCoversLess) {
+TEST_F(ComparisonPaper, RecommendsNothingIfOneBillCoversLess) {
   add("bare", 100, 40);
   add("complete", 300, 40, "costs: {services: {load-balancer: 1}}");
-  EXPECT_THAT(paper().alarms, ElementsAre(HasSubstr("The bill of bare leaves out items that the bill of complete includes: cloud services")));
+  EXPECT_EQ(paper().headline, "The bills cover different items");
+  EXPECT_THAT(paper().sentences, testing::Contains(HasSubstr("The bill of bare leaves out cloud services")));
 }
 
 TEST_F(ComparisonPaper, NamesTheDesignsThatGetNoColumn) {
