@@ -133,7 +133,7 @@ Result<Measured> measure(const Needs& needs, const Probe& probe, const Choices& 
     if (needs.local_retention > 0s) {
       measured.footprint.retention = needs.local_retention;
       measured.kept_log_s = seconds(needs.local_retention);
-      measured.open_segment_bytes = static_cast<double>(product_of(needs).in_sync.value().segment_bytes);
+      measured.open_segment_bytes = segment_bytes_of(cluster);
     }
     measured.transfer_bytes_per_s = cluster.start.costs.transfer_bytes_per_s;
     measured.state_bytes = cluster.state_bytes;

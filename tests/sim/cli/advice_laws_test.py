@@ -177,14 +177,17 @@ def worst_zone_is_no_worse(advice):
 
 
 def needed_components_have_replicas(advice):
-    """No managed database fails over at once, so requests may wait for that automatic step. They must wait for no other component."""
+    """No database fails over at once, so requests may wait for that automatic step. They must wait for no other component."""
     if advice.metrics["layout.survives_zone"]["value"] < 1:
         return
     text = pathlib.Path("advice.yaml").read_text()
     stops = ("login down", "no service")
     if (wait := advice.metrics["loss.zone.seconds"])["detail"] in stops:
         pathlib.Path("instant.yaml").write_text(re.sub(r"(auto, \w+FailoverTakes): \w+", r"\1: 1ms", text))
-        instant = json.loads(nines("run", "instant.yaml", "--method", "exact", "--format", "json", "-j1").stdout)["metrics"]
+        own = {"cluster.components.secondaryStorage": r"kind: postgresql\s+runs: process", "cluster.components.database": r" database: \{nodePool",
+               "management.components.managementDatabase": r"managementDatabase: \{replicas"}
+        faster = [f"--set={path}.writer.zoneFailoverTakes=1ms" for path, pattern in own.items() if re.search(pattern, text)]
+        instant = json.loads(nines("run", "instant.yaml", *faster, "--method", "exact", "--format", "json", "-j1").stdout)["metrics"]
         if instant["loss.zone.seconds"]["detail"] in stops or wait["value"] > advice.metrics["loss.zone.database"]["value"]:
             yield "a lost zone stops a component that requests need"
     for name in ("managementProvider", "managementDatabase") if "\nmanagement:" in text else ():

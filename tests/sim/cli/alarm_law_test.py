@@ -268,7 +268,8 @@ class AlarmLaw(unittest.TestCase):
             metrics = self.answer(product, [*roomy, f"cluster.load={{{unit}: {load}/s}}"])["metrics"]
             served = metrics["requests.succeeded"]
             self.assertEqual((served["value"], served["low"]), (None, None), product)
-            self.assertLessEqual(served["high"] or 0, metrics["throughput.healthy"]["value"] / load + 1e-12, product)
+            # If the load also overflows the disks, both figures are withheld.
+            self.assertLessEqual(served["high"] or 0, (metrics["throughput.healthy"]["value"] or 0) / load + 1e-12, product)
 
     def test_the_rate_of_data_loss_counts_each_loss_in_the_table_of_failures(self):
         for method in (["--method", "exact"], ["--replications", "30"]):

@@ -22,7 +22,7 @@ says out "Passed"
 git checkout -q .
 
 sed -i 's/^  resources:/  pvcSiz: 64Gi\n&/' deploy/values.yaml
-expect 0 "a change that only gets a warning" "$NINES" compare ci/cluster.yaml --base main $fast --fail-on load --no-enforce --format github
+expect 0 "a change that only gets a warning" "$NINES" compare ci/cluster.yaml --base main $fast --load 10/s --fail-on load --no-enforce --format github
 grep '^::warning file=deploy/values.yaml,' out | grep -q 'has no key' || fail "the new warning has no annotation"
 git checkout -q .
 

@@ -97,7 +97,7 @@ Duration retained(const Cluster& cluster, const Topic& topic) {
   const Duration whole = retained_anywhere(cluster, topic);
   if (!topic.is_tiered || topic.local_retention == 0ns) return whole;
   const InSyncProduct& product = product_of(cluster).in_sync.value();
-  const double fills_s = static_cast<double>(product.segment_bytes) * cluster.partitions /
+  const double fills_s = segment_bytes_of(cluster) * cluster.partitions /
                          std::max(1.0, log_bytes_per_s(cluster.load) * topic.weight);
   return std::min(whole,
                   topic.local_retention + from_seconds(std::min(fills_s, seconds(product.segment_age))));
@@ -112,6 +112,10 @@ double tiered_bytes(const Cluster& cluster) {
     return topic.is_tiered ? retained_anywhere(of, topic) : 0ns;
   };
   return log_bytes_per_s(cluster.load) * mean_over_partitions_s(cluster, tiered);
+}
+
+double segment_bytes_of(const Cluster& cluster) {
+  return static_cast<double>(product_of(cluster).in_sync.value().segment_bytes);
 }
 
 int least_partitions(const Cluster& running) {

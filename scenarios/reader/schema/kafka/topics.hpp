@@ -30,9 +30,10 @@ std::vector<std::string> topic_of_each_partition(
 
 // How much of its log a partition keeps on its disks at the cluster's load.
 Duration retained(const Cluster& cluster, const Topic& topic);
-double mean_retained_s(const Cluster& cluster);  // Over the partitions, each weighted by its load.
-double mean_readable_s(const Cluster& cluster);  // The same with the object storage.
-double tiered_bytes(const Cluster& cluster);     // In the object storage.
+double mean_retained_s(const Cluster& cluster);   // Over the partitions, each weighted by its load.
+double mean_readable_s(const Cluster& cluster);   // The same with the object storage.
+double tiered_bytes(const Cluster& cluster);      // In the object storage.
+double segment_bytes_of(const Cluster& cluster);  // The size at which a segment of the log is closed.
 
 int least_partitions(const Cluster& running);  // A topic cannot shrink.
 

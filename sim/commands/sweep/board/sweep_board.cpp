@@ -302,8 +302,12 @@ class SweepBoard {
     for (const analysis::board::Row& row : board.rows)
       if (!row.standing.empty()) best.push_back(row.point.value());
     if (best.empty()) return;
-    board.headline =
-        fmt::format("Best at {}: {}", words_.conditions(best.front()), words_.design(best.front()));
+    std::vector<std::string> conditions;
+    std::vector<std::string> choices;
+    for (std::size_t axis = 0; axis < axes_; ++axis)
+      (space_.dimensions()[axis].is_condition ? conditions : choices)
+          .push_back(read_.at(best.front()).keys[axis].phrase);
+    board.headline = fmt::format("Best at {}: {}", fmt::join(conditions, ", "), fmt::join(choices, ", "));
     board.sentences.emplace_back("The best design under each condition is marked.");
   }
 
