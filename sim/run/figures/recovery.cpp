@@ -8,6 +8,7 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "analysis/why/data_loss.hpp"
 #include "analysis/why/recovery.hpp"
+#include "scenarios/reader/translate/kafka/in_sync_of.hpp"
 #include "sim/run/figures/detail/solved_data_loss.hpp"
 #include "sim/run/figures/parts.hpp"
 #include "sim/run/figures/writer_losses.hpp"
@@ -234,13 +235,33 @@ std::optional<analysis::Metric> lost_work_metric(const std::string& prefix, cons
                          "the rate of each kind of loss times the data it loses; a total loss counts as one year");
 }
 
-// Without majorities, what several faults lose together depends on their order.
-std::optional<analysis::Metric> work_lost_by_single_faults(const std::string& prefix, const world::Options& world, std::size_t cluster) {
-  std::optional<analysis::Metric> metric = lost_work_metric(prefix, world, cluster, {});
+// Without majorities, what several faults lose together depends on their order. Single faults give the lower limit. For the upper one, a lost
+// disk loses its partitions whenever the other copies may be missing: after another lost disk, or during any absence if one copy is enough.
+std::optional<analysis::Metric> work_lost_without_majorities(const std::string& prefix, const world::Options& world, std::size_t cluster) {
+  const world::Consequences consequences(world, cluster);
+  const double copy_s = seconds(time_to_copy_log(world, cluster).value_or(0s));
+  double single_per_s = 0;
+  double emptied_per_s = 0;
+  double exposed = world.clusters[cluster].writes.least < 2 ? analysis::share_with_member_away(world, cluster) : 0;
+  bool empties_in_turn = false;  // Planned work takes one broker after the other, so its faults are not independent.
+  for (const failure::Mode& mode : world.modes)
+    for (const world::Consequence& hit : consequences.of(mode)) {
+      if (hit.lost != world::DataLost::nothing && hit.lost != world::DataLost::last_writes) {
+        single_per_s += hit.per_s;
+      } else if (hit.empties) {
+        emptied_per_s += hit.per_s;
+        exposed += hit.per_s * (world::mean_repair_s(mode) + copy_s);
+        empties_in_turn = empties_in_turn || traits(mode.effect).planned;
+      }
+    }
+  analysis::DataLoss loss;
+  loss.high_per_s = single_per_s + emptied_per_s * std::min(1.0, exposed);
+  std::optional<analysis::Metric> metric = lost_work_metric(prefix, world, cluster, loss);
   if (!metric) return metric;
   metric->low = metric->value;
-  metric->detail = "only single faults that destroy disks";
-  metric->method += "; " + metric->detail;
+  metric->method += "; faults that overlap count only in the upper limit";
+  if (empties_in_turn) metric->high.reset();
+  if (!metric->high || *metric->high > 2 * metric->low.value_or(0)) metric->value.reset();
   return metric;
 }
 
@@ -403,7 +424,7 @@ void add_standby_losses(const world::Options& world, analysis::Metrics& simulate
 LostDataMetrics lost_data_metrics(const std::string& prefix, const world::Options& world, std::size_t cluster) {
   if (replays_lost_disks(world)) return {};
   const auto loss = analysis::data_loss_of(world, cluster);
-  if (!loss && !world.clusters[cluster].writes.is_majority()) return {.rate = {}, .work = work_lost_by_single_faults(prefix, world, cluster)};
+  if (!loss && !world.clusters[cluster].writes.is_majority()) return {.rate = {}, .work = work_lost_without_majorities(prefix, world, cluster)};
   if (!loss || loss->lost.unexamined > 0) return {};
   return {.rate = loss_rate_metric(prefix, world, cluster, *loss), .work = lost_work_metric(prefix, world, cluster, *loss)};
 }

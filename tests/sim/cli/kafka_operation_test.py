@@ -87,6 +87,15 @@ class KafkaOperation(unittest.TestCase):
         self.assertIn("4 workers of MirrorMaker 2", bill)
         self.assertIn(f"replication in the standby, between zones of us-east-1 {2 * 0.12 * 3600 * 730:.0f} GB", bill)
 
+    def test_lost_work_is_only_a_bound_if_overlapping_faults_matter(self):
+        def work(*settings):
+            return json.loads(self.said(RUN + " --format json", *settings))["metrics"]["data_loss.work_per_year"]
+        usual = work()
+        self.assertTrue(usual["value"] == usual["low"] < usual["high"] < 1.1 * usual["value"], usual)
+        often = work("replicas=2", "faults.disk-loss={scope: node, effect: replace, rate: 20/year, duration: 2days}")
+        self.assertIsNone(often["value"])
+        self.assertGreater(often["high"], 100 * often["low"])
+
     def test_tiered_storage_takes_the_log_off_the_disks(self):
         week = ["load=20MiB/s", "log.retention.hours=168"]
         self.assertIn("needs a disk of", self.said(RUN, *week))
