@@ -176,7 +176,7 @@ std::span<const KnownMetric> known_metrics() {
       {"loss.*.share", "losses", share, lower, "of the requests fail", "The value of impact.FAULT.share for the same fault.", In::impact},
       {"loss.*.worker_wait", "losses", duration, lower, "job workers wait", "The longest impact.FAULT.worker_wait of this kind.", In::impact},
       {"loss.*.worker_share", "losses", share, lower, "of them stall", "The value of impact.FAULT.worker_share for the same fault.", In::impact},
-      {"loss.*.database", "losses", duration, lower, "database down", "How long an external database is down if a fault of this kind hits its writer.", In::impact},
+      {"loss.*.database", "losses", duration, lower, "database down", "How long a database is down if a fault of this kind hits its writer.", In::impact},
       {"loss.*.data", "losses", duration, lower, "latest work lost", "The maximum amount of recent work that a fault of this kind loses.", In::impact, Of::data},
       {"loss.*.per_year", "losses", per_year, neither, "about as bad",
        "How often a severe fault of this kind occurs. A fault is severe if it loses as much data as the worst one. If no fault of this kind loses "
@@ -200,7 +200,7 @@ std::span<const KnownMetric> known_metrics() {
        "The probability that a year has more downtime than the service level allows.", In::causes},
       {"rto", "data", duration, lower, "a zone or region destroyed",
        "The mean time until writes resume after one zone or region is destroyed, for the place with the slowest recovery. It includes the recovery "
-       "of an external database.",
+       "of a database.",
        In::durability, Of::data},
       {"rpo", "data", duration, lower, "lost with it, at most",
        "The maximum amount of recent work that is lost if any single zone or region is destroyed.", In::durability, Of::data},
@@ -211,7 +211,7 @@ std::span<const KnownMetric> known_metrics() {
       {"rto.*.failback", "data", duration, lower, "until replicas have caught up",
        "The time from the return of the region until all replicas are complete.", In::durability, Of::data},
       {"rto.*", "data", duration, lower, "until writes resume",
-       "The mean time from this fault until every partition, and any external database, accepts writes again.", In::durability, Of::data},
+       "The mean time from this fault until every partition, and any database, accepts writes again.", In::durability, Of::data},
       {"rpo.backup", "data", duration, lower, "lost with the data, on average",
        "The mean amount of recent work that is missing from a restored backup.", In::durability, Of::data},
       {"rpo.backup.max", "data", duration, lower, "at most", "The maximum amount of recent work that is missing from a restored backup.", In::durability, Of::data},

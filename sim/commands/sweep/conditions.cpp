@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -57,6 +58,17 @@ PointParts parts_of(const Space& space, std::uint64_t point) {
     stride *= length;
   }
   return parts;
+}
+
+std::vector<std::uint64_t> line_through(const Space& space, std::uint64_t anchor, std::size_t axis) {
+  const std::vector<std::size_t> shape = space.shape();
+  std::uint64_t stride = 1;
+  for (std::size_t later = axis + 1; later < shape.size(); ++later) stride *= shape[later];
+  const std::uint64_t first = anchor - space.coordinates(anchor)[axis] * stride;
+  const std::size_t count = std::min(shape[axis], most_points_of_a_line);
+  std::set<std::uint64_t> points{anchor};
+  for (std::size_t i = 0; i < count; ++i) points.insert(first + i * (shape[axis] - 1) / std::max<std::size_t>(1, count - 1) * stride);
+  return {points.begin(), points.end()};
 }
 
 std::vector<Setting> design_settings(const Space& space, std::uint64_t point) {

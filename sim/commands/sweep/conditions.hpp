@@ -18,6 +18,10 @@ struct PointParts {
 };
 PointParts parts_of(const Space& space, std::uint64_t point);
 
+// The points that differ from `anchor` only on this axis, and itself. Of a long axis, they are evenly spread.
+inline constexpr std::size_t most_points_of_a_line = 12;
+std::vector<std::uint64_t> line_through(const Space& space, std::uint64_t anchor, std::size_t axis);
+
 // The settings of a point's axes that are no conditions.
 std::vector<Setting> design_settings(const Space& space, std::uint64_t point);
 

@@ -66,20 +66,17 @@ std::vector<ChangeOfChoice> changes_along(const Space& space, const std::map<std
 
 // Only an axis can change what a bill covers, so the rivals are the designs that differ in one axis.
 std::string Overview::unequal_bills_said(std::uint64_t cheapest) const {
-  constexpr std::size_t most_values = 12;  // Longer axes are ranges of one number.
   const auto bill_at = [&](std::uint64_t point) -> Result<Priced> {
     const bool is_rival = std::ranges::binary_search(points_, point, {}, &Figures::point) && figures_at(point).verdict <= analysis::DesignVerdict::Kind::undecided;
     const std::optional<Scenario> scenario = is_rival ? space_->without_trace(point).value_or(std::nullopt) : std::nullopt;
     return scenario ? bill_of(*scenario) : fail(Place{}, "no rival");
   };
   const Result<Priced> own = bill_at(cheapest);
-  std::uint64_t stride = space_->points();
   for (std::size_t axis = 0; own && axis < space_->dimensions().size(); ++axis) {
-    const Dimension& dimension = space_->dimensions()[axis];
-    stride /= dimension.labels.size();
-    const std::uint64_t first = cheapest - space_->coordinates(cheapest)[axis] * stride;
-    for (std::size_t value = 0; !dimension.is_condition && value < std::min(most_values, dimension.labels.size()); ++value) {
-      const Result<Priced> rival = bill_at(first + value * stride);
+    if (space_->dimensions()[axis].is_condition) continue;
+    for (const std::uint64_t point : line_through(*space_, cheapest, axis)) {
+      if (point == cheapest) continue;
+      const Result<Priced> rival = bill_at(point);
       if (const auto items = rival ? unbilled_items(*own, *rival) : std::vector<std::string>(); !items.empty())
         return fmt::format("The bill of '{}' leaves out {}, so no design is recommended. Describe the same items in each design.",
                            AxisWords(*space_).design(cheapest), analysis::listed(items));

@@ -141,7 +141,7 @@ class SweepBoard {
     if (row.metrics.empty()) return;
     const std::vector<std::size_t> at = space_.coordinates(row.point);
     for (std::size_t axis = 0; axis < axes_; ++axis)
-      if (at[axis] < most_values)
+      if (at[axis] < most_points_of_a_line)
         at_each_value_[axis][at[axis]].add({static_cast<double>(kind), cost}, row.point);
     if (kind != Kind::met || has_conditions_) return;
     cheapest_possible_.add(by_price, row.point);
@@ -149,19 +149,6 @@ class SweepBoard {
     if (!is_safe) return;
     cheapest_safe_.add(by_price, row.point);
     is_pick_safe_ = is_pick_safe_ || (overview_.pick() && overview_.pick()->point == row.point);
-  }
-
-  // The points that differ from `anchor` only on this axis. Of a long axis, they are evenly spread.
-  std::vector<std::uint64_t> line_through(std::uint64_t anchor, std::size_t axis) const {
-    const std::vector<std::size_t> shape = space_.shape();
-    std::uint64_t stride = 1;
-    for (std::size_t later = axis + 1; later < shape.size(); ++later) stride *= shape[later];
-    const std::uint64_t first = anchor - space_.coordinates(anchor)[axis] * stride;
-    const std::size_t count = std::min(shape[axis], most_values);
-    std::set<std::uint64_t> points{anchor};
-    for (std::size_t i = 0; i < count; ++i)
-      points.insert(first + i * (shape[axis] - 1) / std::max<std::size_t>(1, count - 1) * stride);
-    return {points.begin(), points.end()};
   }
 
   // The best design at each other value of an axis. It stands in if the anchor cannot have those values.
@@ -178,7 +165,7 @@ class SweepBoard {
     std::set<std::uint64_t> wanted(named.begin(), named.end());
     wanted.insert(rest.begin(), rest.end());
     for (std::size_t axis = 0; axis < axes_; ++axis)
-      for (const auto& points : {line_through(anchor, axis), substitutes(anchor, axis)})
+      for (const auto& points : {line_through(space_, anchor, axis), substitutes(anchor, axis)})
         wanted.insert(points.begin(), points.end());
     rows([&](Row&& row) {
       const std::uint64_t point = row.point;
@@ -221,7 +208,7 @@ class SweepBoard {
     };
     std::vector<AxisEffect> all(axes_);
     for (std::size_t axis = 0; axis < axes_ && !read_.at(anchor).metrics.empty(); ++axis) {
-      std::vector<const Design*> line = with_figures(line_through(anchor, axis));
+      std::vector<const Design*> line = with_figures(line_through(space_, anchor, axis));
       const bool is_own_line = line.size() > 1;
       if (!is_own_line) {
         line = with_figures(substitutes(anchor, axis));
@@ -298,21 +285,18 @@ class SweepBoard {
     if (!has_conditions_ || !board.is_judged || std::ranges::none_of(space_.dimensions(), is_chosen)) return;
     for (analysis::board::Row& row : board.rows)
       if (row.verdict == "met" && overview_.is_best(row.point.value())) row.standing = "Best";
-    std::vector<std::uint64_t> best;
-    for (const analysis::board::Row& row : board.rows)
-      if (!row.standing.empty()) best.push_back(row.point.value());
-    if (best.empty()) return;
+    const auto best = std::ranges::find(board.rows, "Best", &analysis::board::Row::standing);
+    if (best == board.rows.end()) return;
     std::vector<std::string> conditions;
     std::vector<std::string> choices;
     for (std::size_t axis = 0; axis < axes_; ++axis)
       (space_.dimensions()[axis].is_condition ? conditions : choices)
-          .push_back(read_.at(best.front()).keys[axis].phrase);
+          .push_back(read_.at(best->point.value()).keys[axis].phrase);
     board.headline = fmt::format("Best at {}: {}", fmt::join(conditions, ", "), fmt::join(choices, ", "));
     board.sentences.emplace_back("The best design under each condition is marked.");
   }
 
   static constexpr std::size_t rows_of_a_large_sweep = 8;
-  static constexpr std::size_t most_values = 12;  // Of an axis, for its effect.
 
   const Space& space_;
   const Overview& overview_;
