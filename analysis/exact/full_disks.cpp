@@ -78,7 +78,9 @@ void FullDisks::add_storage_faults(const world::Options& options) {
           source.tolerated += taken.empty() ? 0 : per_s;
           return;
         }
-        const double writing = (partitions - consequences.without(consequences.inside(element.scope, element.a)).no_quorum) / partitions;
+        const world::PartitionCounts hit = failure::is_link(element.scope) ? consequences.of(element, mode).partitions
+                                                                           : consequences.without(consequences.inside(element.scope, element.a));
+        const double writing = (partitions - hit.no_quorum) / partitions;
         source.per_s += std::floor(writing) * per_s;
         source.mean += writing * per_s;
         source.every += std::ceil(writing) * per_s;

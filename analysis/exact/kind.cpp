@@ -201,7 +201,8 @@ class WorldContent : public Content<WorldContent> {
     const auto& [name, component, node, others, after_loss, after_drain, writer] = process;
     add(name, component, node, others, after_loss, after_drain);
     if (!writer) return;
-    add(writer->zone, writer->region);
+    add(writer->zone, writer->region, writer->cut_links.size());
+    for (const failure::Element& link : writer->cut_links) add(link.scope, link.a, link.b);
     for (const auto& failover : {writer->from_zone, writer->from_region}) {
       add(failover.has_value());
       if (failover) add(failover->by, failover->takes);
@@ -220,7 +221,8 @@ class WorldContent : public Content<WorldContent> {
     add(name, cluster.has_value(), cluster.value_or(0), works, load_share, reads);
   }
   void put(const services::Clients& clients) {
-    const auto& [rules, brokers, has_standalone_gateways, gateways] = clients;
+    const auto& [rules, brokers, has_standalone_gateways, gateways, lags_after, snapshot_takes] = clients;
+    if (snapshot_takes > 0ns) add(lags_after, snapshot_takes);
     const auto& [way, keep_alive, timeout, free_share, resends, retries, library, via] = rules;
     add(way, keep_alive.least, keep_alive.most, timeout, free_share, resends, retries, brokers, has_standalone_gateways, gateways);
     const auto& [tcp, unacknowledged, reconnect, dial_dead, dial_frozen, avoids, has_pool, worker_connections, poll, workers_notice, redial] = library;

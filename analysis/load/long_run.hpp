@@ -41,6 +41,8 @@ class LongRun {
   Estimate throughput(double longest_s) const;
   // Seconds of shortfall per second while every partition is writable. `longest_s`: the mean of the longest repair, which no replication may have seen.
   Estimate shortfall(double longest_s, const std::string& longest_words) const;
+  const workload::Deployment& deployment() const { return *deployment_; }
+  ClusterPlace place() const { return place_; }
   double shortfall_s() const { return shortfall_.seen().sum; }
   std::size_t states() const { return capacities_.size(); }  // Different ones that were met, as far as they are kept.
 

@@ -69,6 +69,7 @@ class SlowCluster {
     if (room <= 1 && !sheds_load) return {.failed = hit, .p99_s = infinity};
     SlowBrokers out{.slowed = hit * std::min(1.0, room)};
     out.failed = hit - out.slowed;
+    out.omits_queue = room < 1 && !traits(mode.effect).of_disks;
     if (out.failed > 0 && load_.routing == workload::Routing::free) {  // As if the partition were stopped for part of the time.
       const double nowhere = std::clamp(1 - workload::capacity(slowed, all, load_.routing).per_s / load_.per_s, 0.0, out.failed);
       out.failed = clients::failing_share(load_.free_share, nowhere, out.failed);

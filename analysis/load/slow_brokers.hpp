@@ -32,6 +32,8 @@ struct SlowBrokers {
   double delayed = 0;    // The part of `slowed` that succeeds, but takes longer than the usual p99.
   Latency latency{};     // Of `slowed`.
   double p99_s = 0;      // Of all commands while such a fault lasts. Infinite if queues grow without end.
+  // An overloaded CPU also delays the gateway of its broker, which no request limit protects. The latencies omit that queue.
+  bool omits_queue = false;
 };
 
 // The faults of one mode that hit the same kind of place, while they last. Nothing here depends on how often they occur or how long they last.

@@ -67,7 +67,8 @@ void add_trade_offs(Chapter& chapter, const std::vector<const Metric*>& metrics)
   line.clear();
   if (const Metric* metric = of(named::demand_met)) add("demand met " + cells(*metric).value + " of the time");
   if (const Metric* metric = of(named::latency_p99)) add("latency p99 " + cells(*metric).value);
-  if (const Metric* metric = of(named::latency_p99_slow)) add((metric->value ? cells(*metric).value : "overloaded") + " with a slow disk or CPU");
+  if (const Metric* metric = of(named::latency_p99_slow))
+    add((metric->value || metric->low ? cells(*metric).value : "overloaded") + " with a slow disk or CPU");
   if (!line.empty()) chapter.headline.push_back(line);
   line.clear();
   if (const Metric* metric = of(named::cost_month)) add("costs " + cells(*metric).value);

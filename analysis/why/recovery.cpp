@@ -152,7 +152,8 @@ TimeRange Recoveries::lost_in_sync(const failure::Mode& mode, const world::Conse
     const double astray_s = clients::KeepAlive{0ns, rules.metadata_age}.stayed_s(from_seconds(world::mean_repair_s(mode)));
     return {world::in_sync::fencing_time(rules).mean_s + astray_s, 0, seconds(rules.session + rules.session_check() + rules.metadata_age)};
   }
-  return {2 * longest_delay_s(options_, cluster_), 0, messages_s};
+  const double noticed_s = traits(mode.effect).planned ? seconds(world::InSyncRules::late_notice) : 0;
+  return {2 * longest_delay_s(options_, cluster_) + noticed_s, 0, messages_s};
 }
 
 // From the loss of a leader until its successor serves. With priorities, each missing one costs another timeout.

@@ -1,6 +1,9 @@
 #include "models/services/exports.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <numeric>
+#include <set>
 #include <tuple>
 
 #include "models/services/writer.hpp"
@@ -53,6 +56,20 @@ StorageFaults::StorageFaults(const Services& services, const Exporter& exporter,
     }
     tolerated_.push_back(std::ssize(storage.processes) - static_cast<std::ptrdiff_t>(storage.needed));
   }
+  const Writer* writer = writer_of(services, *exporter.storage);
+  if (writer == nullptr) return;
+  std::set<std::uint32_t> zones;
+  for (std::uint32_t broker = 0; broker < site.brokers.size(); ++broker)
+    if (site.broker_cluster[broker] == exporter.cluster) zones.insert(site.node_zone[site.broker_node[broker]]);
+  for (const std::uint32_t zone : zones)
+    std::ranges::copy(links_to(*writer, ZoneId{zone}, RegionId{site.zone_region[zone]}), std::back_inserter(links_));
+}
+
+std::ptrdiff_t StorageFaults::most_lost(std::span<const std::size_t> processes) const {
+  std::ptrdiff_t most = 0;
+  for (std::size_t storage = 0; storage < tolerated_.size(); ++storage)
+    most = std::max(most, std::ranges::count_if(processes, [&](std::size_t p) { return places_[p].storage == storage; }));
+  return most;
 }
 
 bool StorageFaults::stops_without(std::span<const std::size_t> processes) const {
@@ -71,6 +88,11 @@ bool StorageFaults::holds_all_brokers(const failure::Element& element) const {
 std::vector<std::size_t> StorageFaults::taken_by(const failure::Element& element, failure::Effect effect) const {
   std::vector<std::size_t> taken;
   if (!takes_away(effect) || (exporter_.gives_up_regions && element.scope == failure::Scope::region)) return taken;
+  if (failure::is_link(element.scope)) {
+    if (std::ranges::count(links_, element) > 0) taken.resize(places_.size());
+    std::iota(taken.begin(), taken.end(), std::size_t{0});
+    return taken;
+  }
   const bool has_nodes = element.scope != failure::Scope::node && failure::encloses(element.scope, failure::Scope::node);
   for (std::size_t p = 0; p < places_.size(); ++p) {
     const auto& [process, node, storage] = places_[p];

@@ -24,8 +24,10 @@ class StorageFaults {
   StorageFaults(const Services& services, const Exporter& exporter, const failure::Site& site);
 
   std::size_t processes() const { return places_.size(); }
+  std::ptrdiff_t most_lost(std::span<const std::size_t> processes) const;  // By one storage.
   bool stops_without(std::span<const std::size_t> processes) const;
   // The processes that a fault takes, counted from 0. There are none if it takes all brokers too, because no log is written meanwhile.
+  // A cut between the writer of a database and any broker takes all, because that broker cannot export.
   std::vector<std::size_t> taken_by(const failure::Element& element, failure::Effect effect) const;
 
  private:
@@ -39,6 +41,7 @@ class StorageFaults {
   const Exporter& exporter_;
   const failure::Site& site_;
   std::vector<Place> places_;
+  std::vector<failure::Element> links_;    // Between the writer and the brokers.
   std::vector<std::ptrdiff_t> tolerated_;  // For each storage: exports go on without so many of its processes.
 };
 

@@ -11,6 +11,7 @@
 #include "models/base/result.hpp"
 #include "models/base/time.hpp"
 #include "models/clients/detail/rules.hpp"
+#include "models/failure/change.hpp"
 #include "models/failure/mode.hpp"
 
 namespace nines::services {
@@ -31,6 +32,8 @@ struct Writer {
   NodeId node{};
   RackId rack{};
   Failover from_node{};
+  // The links, in both directions, whose cut separates it from all instances of a component that needs it. No standby takes over then.
+  std::vector<failure::Element> cut_links{};
 };
 
 // One instance of a component: a process on a node, or a service that somebody else runs, of which only its own failures are known.
@@ -101,6 +104,9 @@ struct Clients {
   std::vector<BrokerId> brokers{};  // Those of the cluster, also if they hold no replica.
   bool has_standalone_gateways = false;
   std::vector<std::uint32_t> gateways{};  // Into Services::processes. If standalone gateways have none, they are assumed never to fail.
+  // A member that answers from its own state needs a snapshot if it has missed its leader for longer. Its clients wait for that too.
+  Duration lags_after = Duration::max();
+  Duration snapshot_takes{0};
 };
 
 // A cluster whose disks keep the log until it is exported; see exports.hpp.

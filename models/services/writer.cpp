@@ -10,6 +10,7 @@ namespace {
 using failure::Scope;
 
 std::optional<Writer::Failover> failover_from(const Writer& writer, const failure::Element& place) {
+  if (failure::is_link(place.scope)) return std::ranges::count(writer.cut_links, place) > 0 ? std::optional(Writer::Failover{}) : std::nullopt;
   if (place.scope == Scope::zone && place.a == writer.zone.value) return writer.from_zone;
   if (place.scope == Scope::region && place.a == writer.region.value) return writer.from_region;
   const bool is_host = (place.scope == Scope::node && writer.node.exists() && place.a == writer.node.value) ||
@@ -28,7 +29,7 @@ void add_writer_outages(const Writer& writer, const failure::Element& place, std
   std::vector<Step> steps;
   Duration longest{0};
   for (const failure::Change& change : changes) {
-    if (change.element.scope != place.scope || change.element.a != place.a) continue;
+    if (change.element != place) continue;
     const Duration stop = longest_stop(writer, place, change.effect);
     if (stop <= 0ns) continue;
     longest = stop;
@@ -71,12 +72,24 @@ Duration longest_stop(const Writer& writer, const failure::Element& place, failu
   return failover->by == Writer::By::none ? Duration::max() : failover->takes;
 }
 
+std::vector<failure::Element> links_to(const Writer& writer, ZoneId zone, RegionId region) {
+  std::vector<failure::Element> links;
+  const auto add_pair = [&](Scope scope, std::uint32_t a, std::uint32_t b) {
+    if (a != b) links.insert(links.end(), {{scope, a, b}, {scope, b, a}});
+  };
+  add_pair(Scope::zone_pair, writer.zone.value, zone.value);
+  add_pair(Scope::region_pair, writer.region.value, region.value);
+  if (region != writer.region) links.push_back({Scope::backbone, 0, 0});
+  return links;
+}
+
 std::vector<WriterOutage> writer_outages(const Writer& writer, std::span<const failure::Change> changes, Instant horizon) {
   std::vector<WriterOutage> all;
   add_writer_outages(writer, {Scope::zone, writer.zone.value, 0}, changes, horizon, all);
   add_writer_outages(writer, {Scope::region, writer.region.value, 0}, changes, horizon, all);
   if (writer.node.exists()) add_writer_outages(writer, {Scope::node, writer.node.value, 0}, changes, horizon, all);
   if (writer.rack.exists()) add_writer_outages(writer, {Scope::rack, writer.rack.value, 0}, changes, horizon, all);
+  for (const failure::Element& link : writer.cut_links) add_writer_outages(writer, link, changes, horizon, all);
   std::erase_if(all, [](const WriterOutage& one) { return one.end <= one.start; });
   return all;
 }

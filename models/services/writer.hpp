@@ -18,6 +18,9 @@ namespace nines::services {
 // takes over.
 Duration longest_stop(const Writer& writer, const failure::Element& place, failure::Effect effect);
 
+// The links, in both directions, between the writer and a zone.
+std::vector<failure::Element> links_to(const Writer& writer, ZoneId zone, RegionId region);
+
 struct WriterOutage {
   Instant start, end;
   std::uint16_t mode = 0;

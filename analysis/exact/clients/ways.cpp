@@ -12,6 +12,7 @@
 #include "models/clients/redial.hpp"
 #include "models/quorum/quorum.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/detail/entrances.hpp"
 #include "models/world/recovery_times.hpp"
 #include "models/world/site.hpp"
 #include "models/world/clients/ways.hpp"
@@ -92,12 +93,14 @@ class Ways {
     // Shares of the commands, added up over the elements.
     double throughout = 0, at_first = 0;
     std::map<std::tuple<Disruption::Kind, double, bool>, double> waiting;
+    std::map<std::pair<double, Duration>, double> without_server;
     const auto add = [&](const Element& struck, double weight) {
       const Element element = world::seen_by_clients(options_, index_, struck, mode.effect);
       const During unreached = cuts ? unreached_share(element, mode.effect) : During{};
       throughout += weight * unreached.later;
       at_first += weight * (unreached.first - unreached.later);
-      if (const auto silent = silent_share_of_all(element, mode.effect)) waiting[{Disruption::Kind::no_server, *silent, false}] += weight;
+      if (const auto silent = silent_share_of_all(element, mode.effect))
+        without_server[{*silent, until_gateway_moves(element, mode.effect)}] += weight;
       const std::optional<Disruption::Kind> kind = kind_of(element.scope, mode.effect);
       if (!kind) return;
       const double servers = held_by(element).entrances;
@@ -112,6 +115,7 @@ class Ways {
     Losses sum;
     // These means are slow to calculate.
     if (throughout != 0) add_losses(during_cut(mode), per_s * throughout, sum);
+    for (const auto& [how, share] : without_server) add_losses(after_return(mode, how.first, how.second), per_s * share, sum);
     if (at_first != 0) add_losses(until_elected(mode), per_s * at_first, sum);
     for (const auto& [place, share] : waiting) {
       const auto& [kind, servers, is_region] = place;
@@ -120,14 +124,52 @@ class Ways {
     return sum;
   }
 
+  // The same for the time that clients stay away after the lockouts of a mode, which take this share of all time.
+  Losses lost_after_lockouts(const failure::Mode& mode, double share) const {
+    Losses sum;
+    if (share > 0 && can_stay_away()) add_losses(after_return(mode, 0), share / world::mean_repair_s(mode), sum);
+    return sum;
+  }
+
+  // The same after the faults of the only standalone gateway's own process. Those of several gateways hardly ever coincide.
+  Losses lost_after_only_gateway() const {
+    Losses sum;
+    if (clients_.gateways.size() != 1 || !can_stay_away()) return sum;
+    const std::span<const services::Process> before = std::span(options_.services.processes).first(clients_.gateways.front());
+    const auto number = std::ranges::count_if(before, [](const services::Process& one) { return one.node.exists(); });
+    const Element gateway{failure::Scope::component, static_cast<std::uint32_t>(number), 0};
+    for (const failure::Mode& mode : options_.services.modes)
+      if (services::takes_away(mode.effect) && std::ranges::count(failure::elements_of(site_, mode), gateway) > 0)
+        add_losses(after_return(mode, 0), world::faults_per_s(mode), sum);
+    return sum;
+  }
+
  private:
-  bool can_stay_away() const { return !clients_.has_standalone_gateways && clients::can_stay_away(clients_.rules.library.redial); }
+  bool can_stay_away() const { return clients::can_stay_away(clients_.rules.library.redial); }
+
+  // Until the first standalone gateway serves again outside of the place.
+  Duration until_gateway_moves(const Element& place, failure::Effect effect) const {
+    Duration first = Duration::max();
+    for (const std::uint32_t gateway : clients_.gateways) {
+      const services::Process& process = options_.services.processes[gateway];
+      if (std::ranges::any_of(process.others, [&](NodeId node) { return !is_inside({node}, place); }))
+        first = std::min(first, process.moves_after(traits(effect).planned));
+    }
+    return first;
+  }
+
+  // What clients lose after a time without any server, which lasts for `longest` at most. `silent` is Disruption::servers.
+  Losses after_return(const failure::Mode& mode, double silent, Duration longest = Duration::max()) const {
+    const Disruption outage{.kind = Disruption::Kind::no_server, .servers = silent};
+    const Duration sealed = traits(mode.effect).stops && !clients_.has_standalone_gateways ? cluster_.start.costs.sealed_for(mode.effect) : 0ns;
+    return mean_response(mode, outage, std::min(longest, clients::settled_after(clients_.rules, outage)), sealed);
+  }
 
   // Disruption::servers for a fault that leaves clients without any server. Absent for other faults, and if clients return with their servers.
   std::optional<double> silent_share_of_all(const Element& place, failure::Effect effect) {
     const Symptom symptom = world::symptom_of(place.scope, effect);
     if (!can_stay_away() || symptom == Symptom::nothing || held_by(place).entrances < 1) return std::nullopt;
-    return symptom == Symptom::closed ? 0.0 : 1.0;
+    return symptom == Symptom::closed || clients_.has_standalone_gateways ? 0.0 : 1.0;
   }
 
   // Absent if the clients of such a place lose nothing.
@@ -158,7 +200,9 @@ class Ways {
   Losses during_cut(const failure::Mode& mode) const {
     const Disruption cut{Disruption::Kind::leader_unreached};
     const double delayed_s = mean_response(mode, cut, clients::grace(clients_.rules, cut.kind)).delayed_s;
-    return {std::max(0.0, world::mean_repair_s(mode) - delayed_s), delayed_s};
+    const bool may_lag = failure::is_link(mode.scope) && clients_.lags_after < mode.duration.maximum;
+    const double lagging_s = may_lag ? mode.duration.survival(seconds(clients_.lags_after)) * seconds(clients_.snapshot_takes) : 0;
+    return {std::max(0.0, world::mean_repair_s(mode) - delayed_s) + lagging_s, delayed_s};
   }
 
   // The part of a cut that passes until a leader is elected that stays. That takes about two rounds.
@@ -301,18 +345,27 @@ class Ways {
   mutable std::map<std::tuple<Disruption::Kind, double, bool, Duration, Duration>, std::vector<Losses>> responses_;
 };
 
+std::vector<Losses> by_mode(Ways& ways, const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
+  const std::vector<double> lockouts = world::lockout_shares(options, cluster);
+  std::vector<Losses> all(options.modes.size());
+  for (std::size_t m = 0; m < all.size(); ++m) {
+    all[m] = ways.lost_by(options.modes[m], failover_s[m]);
+    add_losses(ways.lost_after_lockouts(options.modes[m], lockouts[m]), 1, all[m]);
+  }
+  return all;
+}
+
 }  // namespace
 
 std::vector<Losses> lost_on_ways_by_mode(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
   Ways ways(options, cluster);
-  std::vector<Losses> all(options.modes.size());
-  for (std::size_t m = 0; m < all.size(); ++m) all[m] = ways.lost_by(options.modes[m], failover_s[m]);
-  return all;
+  return by_mode(ways, options, cluster, failover_s);
 }
 
 Losses lost_on_ways(const world::Options& options, std::size_t cluster, std::span<const double> failover_s) {
-  Losses sum;
-  for (const Losses& of_mode : lost_on_ways_by_mode(options, cluster, failover_s)) add_losses(of_mode, 1, sum);
+  Ways ways(options, cluster);
+  Losses sum = ways.lost_after_only_gateway();
+  for (const Losses& of_mode : by_mode(ways, options, cluster, failover_s)) add_losses(of_mode, 1, sum);
   return sum;
 }
 

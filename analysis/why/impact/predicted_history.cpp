@@ -97,6 +97,8 @@ PredictedHistory predicted_history(const world::Plan& plan, std::size_t cluster,
   PartitionHistories(plan, cluster, effect, hit, times).add_to(record, succession);
   if (const std::optional<RegionId> region = hit.given_up(); region && times.writable < times.ends)
     record.procedures.push_back({.cluster = static_cast<std::uint16_t>(cluster), .region = *region, .lost = Instant{}, .forced = Instant{times.writable}});
+  if (effect == failure::Effect::cut_clients && hit.element.scope != failure::Scope::broker)
+    record.lockouts.push_back({static_cast<std::uint16_t>(cluster), Instant{}, Instant{times.ends}});
   add_way_back(hit, cluster, Instant{times.writable}, record);
   world::add_full_disks(plan, history.changes, record);
   return history;

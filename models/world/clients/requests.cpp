@@ -1,6 +1,7 @@
 #include "models/world/clients/requests.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
@@ -70,6 +71,7 @@ class Ways {
 
  private:
   static constexpr std::size_t none = ~std::size_t{0};
+  enum class Partitions : std::uint8_t { all, that_went_on };
   struct State {
     int closed = 0, lost = 0, paused = 0;  // The faults that hold the server, by what clients notice.
     std::size_t silence = none;            // Its last one.
@@ -166,7 +168,13 @@ class Ways {
     if (change.stage == Stage::begin) return cut_links_.push_back({change.element, change.at});
     const auto is_open = [&](const CutLink& one) { return one.link == change.element && one.end == never; };
     const auto open = std::find_if(cut_links_.rbegin(), cut_links_.rend(), is_open);
-    if (open != cut_links_.rend()) open->end = change.at;
+    if (open == cut_links_.rend()) return;
+    open->end = change.at;
+    const services::Clients& clients = plan_.options.services.clients[cluster_];
+    if (open->start != long_ago && open->end - open->start <= clients.lags_after) return;
+    std::vector<failure::Element> all = std::exchange(cuts_, {change.element});
+    add_unreached(now_ + clients.snapshot_takes, Partitions::that_went_on);
+    cuts_ = std::move(all);
   }
 
   void note_cut(const Change& change) {
@@ -244,7 +252,13 @@ class Ways {
     return apart / static_cast<double>(std::max<std::size_t>(1, answering_));
   }
 
-  void add_unreached(Instant until) {
+  bool was_writable(std::uint32_t partition) const {
+    const std::span<const Outage> outages = of_partition(record_.outages, partition);
+    const auto outage = std::ranges::lower_bound(outages, now_, {}, &Outage::end);
+    return outage == outages.end() || outage->start >= now_;
+  }
+
+  void add_unreached(Instant until, Partitions which = Partitions::all) {
     if (until <= now_) return;
     // Unless a cut names a broker or a node, all brokers of a rack are reached alike.
     const bool is_fine = std::any_of(cuts_.begin(), cuts_.end(), [](const failure::Element& cut) {
@@ -253,7 +267,7 @@ class Ways {
     });
     std::map<std::pair<std::uint32_t, std::uint32_t>, double> known;
     for (std::uint32_t p = first_partition_; p < first_partition_ + partitions_; ++p) {
-      if (copies_of(p) == 0) continue;
+      if (copies_of(p) == 0 || (which == Partitions::that_went_on && !was_writable(p))) continue;
       const std::span<const Leadership> leaders = of_partition(record_.leaderships, p);
       auto lead = std::partition_point(leaders.begin(), leaders.end(),
                                        [&](const Leadership& one) { return one.from <= now_; });
@@ -398,6 +412,24 @@ class Ways {
   clients::Responses responses_;
 };
 
+// Clients may stay away after a time in which their connections were refused. These times may overlap.
+void add_returns(std::vector<Lockout> refused, const clients::Rules& rules,
+                 std::vector<Obstacle>& obstacles) {
+  std::ranges::stable_sort(refused, {}, &Lockout::start);
+  clients::Response response;
+  for (auto next = refused.begin(); next != refused.end();) {
+    Lockout whole = *next;
+    for (; next != refused.end() && next->start <= whole.end; ++next)
+      whole.end = std::max(whole.end, next->end);
+    if (whole.end == never) break;
+    const Instant start = std::max(whole.start, Instant{-clients::forever});
+    clients::respond(rules, {.kind = Disruption::Kind::no_server, .length = whole.end - start, .servers = 0},
+                     0ns, response);
+    for (const clients::Stretch& stretch : response)
+      obstacles.push_back(obstacle_of(Kind::barrier, start, stretch, 1, whole.mode));
+  }
+}
+
 }  // namespace
 
 std::vector<Obstacle> obstacles_of(const Plan& plan, std::size_t cluster, std::span<const Change> changes,
@@ -406,6 +438,10 @@ std::vector<Obstacle> obstacles_of(const Plan& plan, std::size_t cluster, std::s
   Ways ways(plan, record, cluster, first_partition_of(plan.options, cluster));
   std::vector<Obstacle> obstacles = ways.obstacles(changes);
   if (lost != nullptr) *lost = ways.lost_servers();
+  const services::Clients& own = plan.options.services.clients[cluster];
+  std::vector<Lockout> refused;
+  std::ranges::copy_if(record.lockouts, std::back_inserter(refused),
+                       [&](const Lockout& one) { return one.cluster == cluster; });
   std::map<std::uint32_t, Instant> expired_until;  // By capability. Only tokens make a barrier grow.
   for (const services::Barrier& barrier : barriers) {
     const services::Capability& needed = plan.options.services.capabilities[barrier.capability];
@@ -416,7 +452,10 @@ std::vector<Obstacle> obstacles_of(const Plan& plan, std::size_t cluster, std::s
     const clients::Ramp failed = clients::Ramp{barrier.first, barrier.last}.times(needed.load_share);
     const clients::Cause cause = is_of_tokens ? clients::Cause::tokens : clients::Cause::program;
     obstacles.push_back({Kind::barrier, barrier.start, barrier.end, failed, {}, barrier.mode, cause});
+    if (own.has_standalone_gateways && !is_of_tokens)
+      refused.push_back({0, barrier.start, barrier.end, barrier.mode});
   }
+  if (clients::can_stay_away(own.rules.library.redial)) add_returns(std::move(refused), own.rules, obstacles);
   return obstacles;
 }
 

@@ -39,6 +39,9 @@ struct InSyncRules {
   Duration metadata_age = 300s;    // metadata.max.age.ms: clients stay so long with a leader that does not know that it is replaced.
   Duration group_session = 45s;    // session.timeout.ms of consumers
 
+  // A leader goes on acknowledging for this mean time after its successor has stopped fetching (tests/real/kafka/transfers_test.py).
+  static constexpr Duration late_notice = 15ms;
+
   // The controller looks for expired sessions at this interval, and a leader for followers that lag at that one.
   Duration session_check() const { return session / 8; }
   Duration lag_check() const { return lag / 2; }

@@ -64,6 +64,7 @@ struct ImportedComponent {
   Place place{};
   std::optional<ImportedContainer> oversized{};  // One of its containers whose request or heap exceeds a limit.
   Said<bool> lacks_volumes{};                    // Only for the secondary storage.
+  Said<bool> lacks_replicas{};                   // Only for the secondary storage: some index has none.
   Said<bool> lacks_inbound{};                    // Only for Connectors.
 };
 

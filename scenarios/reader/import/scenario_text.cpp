@@ -7,6 +7,7 @@
 #include "scenarios/reader/import/helm/components.hpp"
 #include "scenarios/reader/import/layout.hpp"
 #include "scenarios/reader/import/page.hpp"
+#include "scenarios/reader/import/settings/broker_properties.hpp"
 #include "scenarios/reader/import/size_texts.hpp"
 #include "scenarios/reader/schema/scenario.hpp"
 #include "scenarios/reader/text/schema_text.hpp"
@@ -208,6 +209,20 @@ void settle_history(Deployment& deployment) {
   std::erase_if(deployment.settings, is_history);
 }
 
+// The effect of an index without a replica is known only if the nodes of the storage are.
+void settle_index_replicas(Deployment& deployment) {
+  const auto storage = std::ranges::find(deployment.components, "secondaryStorage", &ImportedComponent::name);
+  if (storage == deployment.components.end() || !storage->on || !storage->runs.empty() || storage->kind == "rdbms") return;
+  const auto is_of_replicas = [](const UnreadSetting& setting) {
+    const std::string name = flat_name(setting.name);
+    return setting.value == "0" && (name.ends_with("numberofreplicas") || name.ends_with("indexreplicas"));
+  };
+  const auto found = std::ranges::find_if(deployment.unread, is_of_replicas);
+  if (found == deployment.unread.end()) return;
+  storage->lacks_replicas = {true, "the number of replicas of an index is 0", found->place, true};
+  std::erase_if(deployment.unread, is_of_replicas);
+}
+
 void settle_disk_shares(Deployment& deployment) {
   for (const auto& [key, share] : deployment.disk_shares) {
     const long long bytes = std::llround(share.value * deployment.disk_bytes.value.value_or(0x1p35));
@@ -333,6 +348,7 @@ void warn_of_replication(Deployment& deployment, const std::string& key) {
 
 Result<ImportedScenario> imported_scenario(Deployment& deployment) {
   settle_history(deployment);
+  settle_index_replicas(deployment);
   settle_disk_shares(deployment);
   settle_start(deployment);
   const Layout layout = layout_of(deployment);

@@ -95,10 +95,12 @@ Law download_time(const Backup& backup, const Scenario& scenario, const Cluster&
   return download_of(backup, slower * backup_bytes(scenario, cluster) * share_of_a_broker(cluster, cluster.replication));
 }
 
-// A retained log is the data, so a restore does not replay it.
+// A retained log is the data, so a restore does not replay it. The operators who restore a sealed product are there to unseal it.
 Law start_time(const Backup& backup, const Scenario& scenario, const Cluster& cluster) {
   const bool replays = product_of(cluster).backup != BackupContent::retained_log;
-  return start_of(backup, replays ? backup_bytes(scenario, cluster) * share_of_a_broker(cluster, cluster.replication) : 0);
+  const Law start = start_of(backup, replays ? backup_bytes(scenario, cluster) * share_of_a_broker(cluster, cluster.replication) : 0);
+  const Duration sealed = cluster.start.costs.sealed_for(failure::Effect::planned_stop);
+  return backup.start || sealed == 0ns ? start : Law::fixed(from_seconds(start.mean_s()) + sealed);
 }
 
 std::vector<std::string> obstacles_to_backups(const Scenario& scenario, const Cluster& cluster) {

@@ -25,7 +25,10 @@ clients::Rules client_rules_of(const Cluster& cluster) {
                        .retries = library != nullptr ? library->retries : product.retries,
                        .library = {.worker_connections = library != nullptr ? std::min(1, library->worker_connections) : 0},
                        .via = product.client.via};
-  if (product.has_timers_of_library()) rules = rules_of(product.client);
+  if (product.has_timers_of_library())
+    rules = rules_of(product.client);
+  else if (library != nullptr)
+    rules.library.redial = rules_of(product.client).library.redial;
   rules.way = standalone_gateways(cluster) > 0 ? clients::Way::gateway : product.client_way;
   rules.timeout = timeout;
   if (rules.library.redial.rounds >= 0) rules.library.redial.addresses = cluster.brokers;

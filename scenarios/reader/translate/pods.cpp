@@ -102,14 +102,14 @@ class FreeRoom {
   std::vector<Resources> left_;
 };
 
-// The pods of a pool, with their names and clusters.
+// The pods of a pool in one region, which they cannot leave, with their names and clusters.
 class PoolPods {
  public:
-  PoolPods(const Scenario& scenario, const world::Options& world, const NodePool& pool) : world_(world), pool_(pool) {
+  PoolPods(const Scenario& scenario, const world::Options& world, const NodePool& pool, RegionId region) : world_(world), pool_(pool) {
     packing.room = room_on(pool.machine, scenario);
     if (!has_known_cores(pool)) packing.room.cpu = std::numeric_limits<double>::infinity();
     for (std::size_t n = 0; n < world.topology.nodes.size(); ++n) {
-      if (world.topology.nodes[n].pool != pool.name) continue;
+      if (world.topology.nodes[n].pool != pool.name || world.topology.region_of(NodeId{n}) != region) continue;
       index_of_[NodeId{n}] = packing.zone_of.size();
       packing.zone_of.push_back(world.topology.nodes[n].zone.index());
     }
@@ -117,22 +117,27 @@ class PoolPods {
       const Cluster& cluster = scenario.clusters[c];
       const std::size_t first = first_broker(scenario, c);
       for (std::size_t b = first; b < first + static_cast<std::size_t>(cluster.brokers); ++b)
-        add(world.brokers[b].node, {cluster.request, PodKind::broker}, "broker " + world.brokers[b].name, c);
+        add(world.brokers[b].node, {cluster.request, PodKind::broker}, {"broker " + world.brokers[b].name, c});
       add(cluster.components, scenario.clusters.size() > 1 ? cluster.name + '.' : "", c);
     }
     if (scenario.management) add(scenario.management->components, "management.", 0);
   }
 
+  struct Owner {
+    std::string name;
+    std::size_t cluster = 0;
+    std::uint32_t process = 0;  // Into Services::processes, unless the pod is a broker.
+  };
   Packing packing;
-  std::vector<std::pair<std::string, std::size_t>> owners;  // The name and the cluster of each pod.
+  std::vector<Owner> owners;  // By pod.
 
  private:
-  void add(NodeId node, Packing::Pod pod, std::string name, std::size_t cluster) {
+  void add(NodeId node, Packing::Pod pod, Owner owner) {
     const auto found = index_of_.find(node);
     if (found == index_of_.end() || pod.request == Resources{}) return;
     pod.node = found->second;
     packing.pods.push_back(pod);
-    owners.emplace_back(std::move(name), cluster);
+    owners.push_back(std::move(owner));
   }
 
   void add(const std::vector<Component>& components, const std::string& prefix, std::size_t cluster) {
@@ -142,7 +147,7 @@ class PoolPods {
         if (placed.name != prefix + component.spec.name) continue;
         for (const std::uint32_t number : placed.processes) {
           const services::Process& process = world_.services.processes[number];
-          add(process.node, {component.spec.request, process.others.empty() ? PodKind::stateful : PodKind::movable}, placed.name, cluster);
+          add(process.node, {component.spec.request, process.others.empty() ? PodKind::stateful : PodKind::movable}, {placed.name, cluster, number});
         }
       }
     }
@@ -168,15 +173,63 @@ struct PendingPod {
   std::optional<std::size_t> lost_zone;
 };
 
+bool has_known_size(const NodePool& pool) { return has_known_cores(pool) || pool.machine.memory_bytes > 0; }
+
 std::optional<PendingPod> first_pending(const Scenario& scenario, const world::Options& world, std::size_t cluster) {
-  for (const NodePool& pool : scenario.topology.pools) {
-    if (!has_known_cores(pool) && pool.machine.memory_bytes == 0) continue;
-    const PoolPods pods(scenario, world, pool);
-    const auto unplaced = first_unplaced(pods.packing);
-    if (!unplaced || pods.owners[unplaced->pod].second != cluster) continue;
-    return PendingPod{&pool, pods.packing.pods[unplaced->pod], pods.owners[unplaced->pod].first, pods.packing.room, unplaced->lost_zone};
-  }
+  for (const NodePool& pool : scenario.topology.pools)
+    for (std::size_t region = 0; region < world.topology.regions.size() && has_known_size(pool); ++region) {
+      const PoolPods pods(scenario, world, pool, RegionId{region});
+      const auto unplaced = first_unplaced(pods.packing);
+      if (!unplaced || pods.owners[unplaced->pod].cluster != cluster) continue;
+      return PendingPod{&pool, pods.packing.pods[unplaced->pod], pods.owners[unplaced->pod].name, pods.packing.room, unplaced->lost_zone};
+    }
   return std::nullopt;
+}
+
+// The pods that stay on their nodes, placed. The movable ones are left, the largest first.
+struct FixedPods {
+  FreeRoom room;
+  std::vector<std::size_t> movable{};
+  std::optional<std::size_t> unplaced{};
+
+  // The movable pods that find no room in what is left.
+  std::vector<std::size_t> pending(const Packing& packing, FreeRoom left) const {
+    std::vector<std::size_t> all;
+    for (const std::size_t p : movable)
+      if (!left.put_anywhere(packing.pods[p].request)) all.push_back(p);
+    return all;
+  }
+};
+
+FixedPods place_fixed_pods(const Packing& packing) {
+  const std::vector<Packing::Pod>& pods = packing.pods;
+  std::vector<std::size_t> order(pods.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  const auto rank = [&](std::size_t p) { return std::tuple(pods[p].kind, -pods[p].request.cpu, -pods[p].request.memory_bytes); };
+  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
+  FixedPods fixed{FreeRoom(packing)};
+  for (auto p = order.begin(); p != order.end() && !fixed.unplaced; ++p) {
+    const Packing::Pod& pod = pods[*p];
+    if (pod.kind == PodKind::movable)
+      fixed.movable.push_back(*p);
+    else if (!fixed.room.put_on(pod.node, pod.request) && (pod.kind == PodKind::broker || !fixed.room.put_anywhere(pod.request)))
+      fixed.unplaced = *p;
+  }
+  return fixed;
+}
+
+// The movable pods of a pool in one zone that find no room after the loss of some node, although all pods fit.
+std::set<std::size_t> stuck_pods(const Packing& packing) {
+  if (packing.zone_of.size() < 2 || std::set(packing.zone_of.begin(), packing.zone_of.end()).size() > 1) return {};
+  const FixedPods fixed = place_fixed_pods(packing);
+  if (fixed.unplaced || fixed.movable.empty() || !fixed.pending(packing, fixed.room).empty()) return {};
+  std::set<std::size_t> stuck;
+  for (std::size_t node = 0; node < packing.zone_of.size(); ++node) {
+    FreeRoom left = fixed.room;
+    left.close(node);
+    for (const std::size_t pod : fixed.pending(packing, std::move(left))) stuck.insert(pod);
+  }
+  return stuck;
 }
 
 }  // namespace
@@ -190,30 +243,30 @@ Resources room_on(const MachineType& machine, const Scenario& scenario) {
 }
 
 std::optional<Unplaced> first_unplaced(const Packing& packing) {
-  const std::vector<Packing::Pod>& pods = packing.pods;
-  std::vector<std::size_t> order(pods.size());
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  const auto rank = [&](std::size_t p) { return std::tuple(pods[p].kind, -pods[p].request.cpu, -pods[p].request.memory_bytes); };
-  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
-  const auto movable = std::find_if(order.begin(), order.end(), [&](std::size_t p) { return pods[p].kind == PodKind::movable; });
-  FreeRoom room(packing);
-  for (auto p = order.begin(); p != movable; ++p) {
-    const Packing::Pod& pod = pods[*p];
-    if (!room.put_on(pod.node, pod.request) && (pod.kind == PodKind::broker || !room.put_anywhere(pod.request))) return Unplaced{*p};
-  }
-  const auto move_into = [&](FreeRoom left) {
-    return std::find_if(movable, order.end(), [&](std::size_t p) { return !left.put_anywhere(pods[p].request); });
-  };
-  if (const auto p = move_into(room); p != order.end()) return Unplaced{*p};
+  const FixedPods fixed = place_fixed_pods(packing);
+  if (fixed.unplaced) return Unplaced{*fixed.unplaced};
+  if (const auto pending = fixed.pending(packing, fixed.room); !pending.empty()) return Unplaced{pending.front()};
   const std::set<std::size_t> zones(packing.zone_of.begin(), packing.zone_of.end());
-  if (zones.size() < 2 || movable == order.end()) return std::nullopt;
+  if (zones.size() < 2 || fixed.movable.empty()) return std::nullopt;
   for (const std::size_t zone : zones) {
-    FreeRoom left = room;
+    FreeRoom left = fixed.room;
     for (std::size_t node = 0; node < packing.zone_of.size(); ++node)
       if (packing.zone_of[node] == zone) left.close(node);
-    if (const auto p = move_into(std::move(left)); p != order.end()) return Unplaced{*p, zone};
+    if (const auto pending = fixed.pending(packing, std::move(left)); !pending.empty()) return Unplaced{pending.front(), zone};
   }
   return std::nullopt;
+}
+
+void hold_pods_without_room(const Scenario& scenario, world::Options& world) {
+  if (std::ranges::all_of(world.services.processes, [](const services::Process& one) { return one.others.empty(); })) return;
+  for (const NodePool& pool : scenario.topology.pools)
+    for (std::size_t region = 0; region < world.topology.regions.size() && has_known_size(pool); ++region) {
+      const PoolPods pods(scenario, world, pool, RegionId{region});
+      for (const std::size_t pod : stuck_pods(pods.packing)) {
+        services::Process& process = world.services.processes[pods.owners[pod].process];
+        process.after_loss = process.after_drain = year;
+      }
+    }
 }
 
 int nodes_for_any_order(const Packing& packing) {

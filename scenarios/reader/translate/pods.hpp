@@ -39,6 +39,9 @@ struct Unplaced {
 // Places the largest pods first, each on the fullest node that has room. Returns the first pod that finds no node.
 std::optional<Unplaced> first_unplaced(const Packing& packing);
 
+// In a pool with one zone, a pod for which the other nodes have no room waits for its own node instead of moving.
+void hold_pods_without_room(const Scenario& scenario, world::Options& world);
+
 // With so many nodes, each pod finds room wherever the scheduler has put the others. Each pod must fit on an empty node.
 int nodes_for_any_order(const Packing& packing);
 

@@ -7,8 +7,11 @@
 #include "analysis/stats/known_metrics.hpp"
 #include "models/base/check.hpp"
 #include "models/broker/spread.hpp"
+#include "models/failure/standstill.hpp"
 #include "models/platform/platform.hpp"
+#include "models/services/writer.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/starts.hpp"
 #include "scenarios/reader/schema/client_rules.hpp"
 #include "scenarios/reader/schema/hours.hpp"
 #include "scenarios/reader/schema/product_rules.hpp"
@@ -48,6 +51,14 @@ std::size_t needed_of(Enough which, std::size_t all) {
 bool sends_commands(const services::Expression& expression) {
   using enum services::Expression::Kind;
   return (expression.kind != component && expression.kind != at_least) || std::any_of(expression.parts.begin(), expression.parts.end(), sends_commands);
+}
+
+// The last snapshot is half a period old on average.
+void put_lag(const failure::StartSteps& steps, services::Clients& clients) {
+  const double after_s = steps.kept_s + steps.period_s / 2;
+  if (steps.snapshot_s <= 0 || after_s >= seconds(year)) return;
+  clients.lags_after = std::max<Duration>(failure::longest_pause, from_seconds(after_s));
+  clients.snapshot_takes = from_seconds(std::min(steps.snapshot_s, seconds(year)));
 }
 
 class Builder {
@@ -107,6 +118,8 @@ class Builder {
     clients.rules = client_rules_of(cluster);
     clients.brokers = brokers;
     clients.has_standalone_gateways = standalone_gateways(cluster) > 0;
+    if (product_of(cluster).state_fsyncs && clients.rules.way == clients::Way::any_member && cluster.start.costs.is_added)
+      put_lag(world::slowest_start(world_, index), clients);
     if (const auto gateway = numbers.find(gateway_name); clients.has_standalone_gateways && gateway != numbers.end())
       for (const std::uint32_t process : made_.components[gateway->second].processes)
         if (made_.processes[process].node.exists()) clients.gateways.push_back(process);
@@ -126,9 +139,29 @@ class Builder {
     jobs->load_share = 1 - clients.rules.free_share;
   }
 
-  services::Services take() { return std::move(made_); }
+  services::Services take() {
+    for (const services::Component& user : made_.components) add_cut_links(user, user.needs);
+    return std::move(made_);
+  }
 
  private:
+  // Gives the databases among `needs` the links that lie between them and all instances of the user.
+  void add_cut_links(const services::Component& user, const services::Expression& needs) {
+    for (const services::Expression& part : needs.parts) add_cut_links(user, part);
+    if (needs.kind != services::Expression::Kind::component || services::writer_of(made_, needs.index) == nullptr) return;
+    std::optional<services::Writer>& writer = made_.processes[made_.components[needs.index].processes.front()].writer;
+    std::vector<NodeId> nodes;
+    for (const BrokerId broker : user.brokers) nodes.push_back(world_.brokers[broker.index()].node);
+    for (const std::uint32_t process : user.processes)
+      if (made_.processes[process].node.exists()) nodes.push_back(made_.processes[process].node);
+    if (!writer || nodes.empty()) return;
+    const auto links_of = [&](NodeId node) { return links_to(*writer, world_.topology.nodes[node.index()].zone, world_.topology.region_of(node)); };
+    for (const failure::Element& link : links_of(nodes.front())) {
+      const auto lies_behind = [&](NodeId node) { return std::ranges::count(links_of(node), link) > 0; };
+      if (std::ranges::all_of(nodes, lies_behind) && std::ranges::count(writer->cut_links, link) == 0) writer->cut_links.push_back(link);
+    }
+  }
+
   services::Expression append(services::Component component) {
     made_.components.push_back(std::move(component));
     return services::component(static_cast<std::uint32_t>(made_.components.size() - 1));

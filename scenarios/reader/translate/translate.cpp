@@ -21,6 +21,7 @@
 #include "scenarios/reader/translate/disks.hpp"
 #include "scenarios/reader/translate/kafka/in_sync_of.hpp"
 #include "scenarios/reader/translate/membership_of.hpp"
+#include "scenarios/reader/translate/pods.hpp"
 #include "scenarios/reader/translate/services_of.hpp"
 #include "scenarios/reader/translate/standby.hpp"
 
@@ -212,6 +213,7 @@ world::Options to_world(const Scenario& scenario) {
       world.modes.push_back(mode);
   std::erase_if(world.modes, [&](const failure::Mode& mode) { return mode.within > Duration{0} && !are_near(world, mode.within); });
   world.services = services_of(scenario, world, nodes);
+  hold_pods_without_room(scenario, world);
   if (scenario.operations)
     for (auto* modes : {&world.modes, &world.services.modes})
       for (failure::Mode& mode : *modes) mode.repair.shift = shift_of(scenario.operations->coverage);

@@ -129,7 +129,8 @@ std::vector<std::string> unmodelled_effects(const Played& played, const Cluster&
         "the model assumes that the server refuses requests. If it drops them silently, its clients also wait for their keep-alive timeout");
   if (cluster.load.kind != Load::Kind::process_instances) return all;
   // camunda/camunda#55366.
-  if (loses_storage_node && cluster.storage.copies > 1)
+  const auto needs_all = [](const Component& one) { return one.spec.name == "secondaryStorage" && one.spec.needed == Enough::all; };
+  if (loses_storage_node && cluster.storage.copies > 1 && std::ranges::none_of(cluster.components, needs_all))
     all.emplace_back("the model assumes that every index in the secondary storage has a replica. Without one, importers such as Optimize stall");
   // Camunda's chaos days of 2022-02-15.
   if (loses_entrances) all.emplace_back("job workers back off while no gateway is reachable, so full throughput may return only minutes later");

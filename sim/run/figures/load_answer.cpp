@@ -197,14 +197,16 @@ void add_latency(const std::string& at, const Cluster& cluster, const workload::
   add(named::latency_p99, latency.p99_s);
 }
 
-Metric long_run(const std::string& at, const analysis::LongRun& of, double longest_s) {
-  const analysis::Estimate estimate = of.throughput(longest_s);
+Metric long_run(const std::string& at, const analysis::LongRun& of, double longest_s, double lost_by_storage) {
+  analysis::Estimate estimate = of.throughput(longest_s);
+  for (std::optional<double>* part : {&estimate.value, &estimate.low, &estimate.high})
+    if (*part) **part = std::max(0.0, **part - lost_by_storage);
   return {.name = at + named::throughput_long_run,
           .value = estimate.value,
           .low = estimate.low,
           .high = estimate.high,
           .unit = "1/s",
-          .method = estimate.method,
+          .method = estimate.method + (lost_by_storage > 0 ? "; the loss by failed storage nodes is calculated" : ""),
           .origin = Origin::simulated};
 }
 
@@ -262,13 +264,13 @@ void add_bytes(double command_bytes, Metrics& metrics) {
   }
 }
 
-// While exports have stopped, a throttled cluster stays up but rejects most of its load.
-void subtract_throttling(double share, Metric& met) {
+// For time in which the cluster stays up but rejects a part of its load. `why` names the cause.
+void subtract_shortfall(double share, const char* why, Metric& met) {
   if (share <= 0 || met.exact) return;
   if (!met.value && met.low) met.value = met.high = 1;
   for (std::optional<double>* part : {&met.value, &met.low, &met.high})
     if (*part) **part = std::max(0.0, **part - share);
-  met.method += "; throttling during export outages is calculated";
+  met.method += std::string("; ") + why + " is calculated";
 }
 
 }  // namespace
@@ -312,6 +314,7 @@ void LoadAnswer::weigh_faults(const world::Options& world) {
     cluster.with_slow = cluster.others;
     slow.put_latencies(cluster.prefix, cluster.with_slow);
     cluster.throttled_share = analysis::FullDisks(world, c).throttled_share();
+    cluster.by_storage = analysis::storage_losses(world, c, cluster.long_run.deployment(), cluster.long_run.place().first_broker, cluster.demand_per_s);
     cluster.slow_failed = slow.sum(&analysis::SlowBrokers::failed);
     cluster.slow_delayed = slow.sum(&analysis::SlowBrokers::delayed);
   }
@@ -352,7 +355,7 @@ void LoadAnswer::put_into(Metrics& metrics) const {
     Metrics mine = cluster.solved;
     const Metric* up = analysis::find(metrics, cluster.prefix + named::uptime_all);
     const bool is_integrated = records_ && cluster.integrates;
-    if (is_integrated) mine.insert(mine.begin() + 1, long_run(cluster.prefix, cluster.long_run, longest_s_));
+    if (is_integrated) mine.insert(mine.begin() + 1, long_run(cluster.prefix, cluster.long_run, longest_s_, cluster.by_storage.per_s));
     // If the demand is carried after any single fault, only faults that overlap can cause a shortfall.
     if (is_integrated && (cluster.carried != workload::Carried::always || cluster.long_run.shortfall_s() > 0)) {
       if (up != nullptr && cluster.demand_per_s > 0)
@@ -364,8 +367,11 @@ void LoadAnswer::put_into(Metrics& metrics) const {
       else if (up != nullptr && !cluster.integrates)
         mine.push_back(unknown_demand_met(cluster.prefix));
     }
-    for (Metric& metric : mine)
-      if (metric.name == cluster.prefix + named::demand_met) subtract_throttling(cluster.throttled_share, metric);
+    for (Metric& metric : mine) {
+      if (metric.name != cluster.prefix + named::demand_met) continue;
+      subtract_shortfall(cluster.throttled_share, "throttling during export outages", metric);
+      subtract_shortfall(cluster.by_storage.short_share, "the shortfall while storage nodes are down", metric);
+    }
     mine.insert(mine.end(), cluster.with_slow.begin(), cluster.with_slow.end());
     if (cluster.command_bytes > 0) add_bytes(cluster.command_bytes, mine);
     analysis::add_to_cluster(metrics, cluster.prefix, std::move(mine));

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "analysis/load/long_run.hpp"
+#include "analysis/load/storage_losses.hpp"
 #include "analysis/stats/metric.hpp"
 #include "models/base/bytes.hpp"
 #include "models/workload/carried.hpp"
@@ -55,8 +56,9 @@ class LoadAnswer {
     double command_bytes = 0;      // Above 0, each throughput is also given in bytes.
     std::shared_ptr<const SlowStudy> slow;
     // weigh_faults() sets the following members.
-    analysis::Metrics with_slow{};             // `others`, including the latencies of slow brokers.
-    double throttled_share = 0;                // Of time, while exports have stopped.
+    analysis::Metrics with_slow{};  // `others`, including the latencies of slow brokers.
+    double throttled_share = 0;     // Of time, while exports have stopped.
+    analysis::StorageLosses by_storage{};
     double slow_failed = 0, slow_delayed = 0;  // Shares of all commands, because a broker's disk or CPU is slow.
   };
   std::vector<Cluster> clusters_;

@@ -109,7 +109,7 @@ void add_fault_recovery(const world::Options& world, std::size_t cluster, const 
   const bool is_measured = fails_over && (mode.recorded || std::any_of(world.script.begin(), world.script.end(), names_mode));
   if (recovery->time && !is_measured) {
     const std::string rto = prefix + "rto." + mode.name;
-    const char* how = waits_for_database ? "the external database needs a writer again" : way_back_text(recovery->by, world::last_replica_of(world, cluster));
+    const char* how = waits_for_database ? "the database needs a writer again" : way_back_text(recovery->by, world::last_replica_of(world, cluster));
     out.push_back(recovery_metric(rto, recovery->time->mean, how));
     out.push_back(recovery_metric(rto + ".p95", recovery->time->p95, how));
     if (recovery->failback)
@@ -259,7 +259,8 @@ std::optional<analysis::Metric> work_lost_without_majorities(const std::string& 
   std::optional<analysis::Metric> metric = lost_work_metric(prefix, world, cluster, loss);
   if (!metric) return metric;
   metric->low = metric->value;
-  metric->method += "; faults that overlap count only in the upper limit";
+  metric->detail = "faults that overlap count only in the upper limit";
+  metric->method += "; " + metric->detail;
   if (empties_in_turn) metric->high.reset();
   if (!metric->high || *metric->high > 2 * metric->low.value_or(0)) metric->value.reset();
   return metric;
@@ -397,7 +398,7 @@ void add_database_failovers(const world::Options& world, analysis::Metrics& simu
     for (std::optional<double>* part : {&seen->value, &seen->low, &seen->high})
       if (*part) **part = std::max(**part, seconds(loss->time));
     seen->origin = analysis::Origin::combined;
-    seen->method += "; the external database needs longer, which is calculated";
+    seen->method += "; the database needs longer, which is calculated";
   };
   for (const world::RegionFailover& failover : world.failovers) {
     const std::string rto = metric_prefix(world, failover.cluster) + "rto.";

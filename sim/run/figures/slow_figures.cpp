@@ -48,6 +48,13 @@ void put_usual_failures(const ClientLatency& usual, Duration timeout, SlowStudy&
   }
 }
 
+// Turns the value of a latency into a lower bound.
+void leave_out_queue(Metric& latency) {
+  latency.low = latency.value;
+  keep_limit(&Metric::low, latency);
+  latency.method = "lower bound, without the queue at the gateway of a broker whose CPU is overloaded: " + latency.method;
+}
+
 }  // namespace
 
 bool slows_brokers(const world::Options& world) {
@@ -65,11 +72,17 @@ double SlowFigures::sum(double SlowBrokers::*share) const {
 void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& metrics) const {
   if (modes.empty()) return;
   const double slowed = sum(&SlowBrokers::slowed);
+  double in_queue = 0;
+  for (const SlowBrokers& one : modes) in_queue += one.omits_queue ? one.slowed : 0;
   for (Metric& metric : metrics) {
     const bool is_median = metric.name == prefix + named::latency_p50;
     if (slowed < notable_share || !metric.value || (!is_median && metric.name != prefix + named::latency_p99)) continue;
-    metric.value = std::max(*metric.value, analysis::quantile_with(usual, modes, is_median ? 0.5 : 0.99));
+    const double share = is_median ? 0.5 : 0.99;
+    metric.value = std::max(*metric.value, analysis::quantile_with(usual, modes, share));
     metric.method = "analytical approximation, with the " + analysis::significant(100 * slowed, 2) + " % of the commands that pass a slow broker";
+    // At worst, all commands in that queue are the slowest.
+    if (in_queue > 0 && (share + in_queue >= 1 || analysis::quantile_with(usual, modes, share + in_queue) > 2 * *metric.value))
+      leave_out_queue(metric);
   }
   const double worst_s = std::max(usual.p99_s, std::ranges::max(modes, {}, &SlowBrokers::p99_s).p99_s);
   const bool is_finite = std::isfinite(worst_s);
@@ -81,6 +94,7 @@ void SlowFigures::put_latencies(const std::string& prefix, analysis::Metrics& me
                      .method = is_finite ? "analytical approximation, for the worst fault that slows a broker"
                                          : "none: a slow broker does not sustain its load, so queues grow without limit",
                      .origin = analysis::Origin::approximated});
+  if (is_finite && std::ranges::any_of(modes, &SlowBrokers::omits_queue)) leave_out_queue(metrics.back());
   if (const double hit = slowed + sum(&SlowBrokers::failed); hit >= share_to_mention)
     metrics.back().detail = analysis::significant(100 * hit, 2) + " % of the commands";
 }

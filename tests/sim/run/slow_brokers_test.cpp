@@ -72,9 +72,12 @@ TEST(SlowBrokers, TheCalculationAgreesWithAnIncident) {
     const SlowFigures slow = figures_of(scenario);
     EXPECT_NEAR(slow.sum(&SlowBrokers::failed) / share_of_time / scenario.clusters[0].partitions, failed, 0.1);
     const double ratio = std::ranges::max(slow.modes, {}, &SlowBrokers::p99_s).p99_s / seconds(during.latency.p99);
-    const bool overloads_cpu = scenario.faults.at(0).loss > 0 && failed > 0.1;  // The queue at its gateway is left out.
+    analysis::Metrics metrics;
+    slow.put_latencies("", metrics);
+    const bool overloads_cpu = scenario.faults.at(0).loss > 0 && failed > 0.1;
+    EXPECT_EQ(metrics.at(0).value.has_value(), !overloads_cpu) << "without the queue at the gateway, it is only a lower bound";
     EXPECT_GT(ratio, overloads_cpu ? 0.2 : 0.5);
-    EXPECT_LT(ratio, 2);
+    EXPECT_LT(ratio, overloads_cpu ? 1 : 2);
   }
 }
 

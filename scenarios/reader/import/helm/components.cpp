@@ -40,6 +40,7 @@ void write_in_lines(const ImportedComponent& component, const std::string& inden
   for (const std::string& entry : entries_of(component))
     if (!component.oversized || !entry.starts_with("resources")) page.line(fmt::format("{}  {}", indent, entry), {}, component.place);
   if (const Said<bool>& lacks = component.lacks_volumes; lacks.value) page.line(indent + "  persistent: false", lacks.how, lacks.place);
+  if (const Said<bool>& lacks = component.lacks_replicas; lacks.value) page.line(indent + "  replicated: false", lacks.how, lacks.place);
   if (const Said<bool>& lacks = component.lacks_inbound; lacks.value) page.line(indent + "  inbound: false", lacks.how, lacks.place);
   if (!component.oversized) return;
   const ImportedContainer& container = *component.oversized;
@@ -58,7 +59,7 @@ void write(const Deployment& deployment, Belongs belongs, const std::string& ind
   page.line(indent + "components:");
   for (const auto& component : deployment.components) {
     if (!is_here(component)) continue;
-    if (component.on && (component.oversized || component.lacks_volumes.value || component.lacks_inbound.value))
+    if (component.on && (component.oversized || component.lacks_volumes.value || component.lacks_replicas.value || component.lacks_inbound.value))
       write_in_lines(component, indent + "  ", page);
     else
       page.line(indent + "  " + component.name + ": " + value_of(component), component.how, component.place);

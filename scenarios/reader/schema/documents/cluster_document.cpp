@@ -361,6 +361,10 @@ struct Table<ComponentDocument> {
                                                            "such as 12000/s. Default: computed from its CPU and disks."),
         optional_field<Flag, &ComponentDocument::persistent>(
             "persistent", "Only for the secondary storage: whether its data are on volumes that outlive its pods. Default: true."),
+        optional_field<Flag, &ComponentDocument::replicated>(
+            "replicated",
+            "Only for the secondary storage: whether each of its indices has a replica. If not, it needs all of its "
+            "nodes. Default: true, unless costs.secondaryStorage.replicas is 0."),
         optional_field<Flag, &ComponentDocument::inbound>("inbound", "Only for Connectors: whether inbound connectors run. Default: true."),
         optional_field<Object<WriterDocument>, &ComponentDocument::writer>(
             "writer",

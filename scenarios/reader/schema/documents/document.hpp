@@ -202,6 +202,7 @@ struct ComponentDocument {
   std::optional<ResourcesDocument> resources{};
   Written<double> capacity{};
   Written<bool> persistent{};
+  Written<bool> replicated{};
   Written<bool> inbound{};
   std::optional<WriterDocument> writer{};
 };

@@ -76,7 +76,8 @@ struct Table<BackupDocument> {
                                               "per GiB on a broker (Zeebe chaos days, 2026-03-19), or more on a slow disk."),
         optional_field<LawText, &D::start>("start",
                                            "How long the brokers need to replay the log in the backup and start. Default: 172 s "
-                                           "plus 50.3 s per GiB on a broker (Zeebe chaos days, 2026-03-19)."),
+                                           "plus 50.3 s per GiB on a broker (Zeebe chaos days, 2026-03-19), plus start.unseal "
+                                           "if operators must unseal them."),
     };
     return all;
   }

@@ -238,6 +238,7 @@ void review_components(const WrittenKey& written, const std::vector<Component>& 
     if (!is_storage) {
       one["capacity"].has_no_effect("because only the secondary storage has a capacity");
       one["persistent"].has_no_effect("because only the volumes of the secondary storage are checked");
+      one["replicated"].has_no_effect("because only the secondary storage has indices");
     }
     for (const char* key : {"cpu", "memory"}) {
       if (has_pods && is_checked_limit(resources, key)) continue;
@@ -248,7 +249,7 @@ void review_components(const WrittenKey& written, const std::vector<Component>& 
     }
     if (!has_pods) {
       resources.have_no_effect({"requests", "heap"}, "because the component has no processes of its own in this cluster");
-      if (is_storage) one["persistent"].has_no_effect("because the component has no processes of its own in this cluster");
+      if (is_storage) one.have_no_effect({"persistent", "replicated"}, "because the component has no processes of its own in this cluster");
     } else if (component.memory_limit_bytes == 0) {
       resources["heap"].has_no_effect("without a limit under resources.memory");
     }

@@ -52,8 +52,8 @@ class ClientResolver {
   }
 
   void set_reconnects() {
-    if (!uses_library() || choice().library->redial.rounds < 0) {
-      const char* why = choice().library && !uses_library() ? "because client.keepAlive overrides it" : "unless the library can give up";
+    if (!choice().library || choice().library->redial.rounds < 0) {
+      const char* why = "unless the library can give up";
       ignore(written_.max_reconnects, "maxReconnects", why);
       ignore(written_.restart_after, "restartAfter", why);
       return;

@@ -119,7 +119,9 @@ void explain_backup(const Backup& backup, const Scenario& scenario, Context& con
             "assumption: the time to copy the new history and the partitions, and at least 1 min");
   explain("download", backup.download, download_time(backup, scenario, cluster),
           "27 s and 10.2 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
-  explain("start", backup.start, start_time(backup, scenario, cluster), "172 s and 50.3 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
+  explain("start", backup.start, start_time(backup, scenario, cluster),
+          cluster.start.costs.is_sealed() ? "start.unseal, 172 s and 50.3 s for each GiB of a broker: Zeebe chaos days, 2026-03-19"
+                                          : "172 s and 50.3 s for each GiB of a broker: Zeebe chaos days, 2026-03-19");
 }
 
 void check_recovery_region(const Written<std::string>& name, const Scenario& scenario, const Operations& operations, Context& context) {

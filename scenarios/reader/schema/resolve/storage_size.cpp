@@ -188,7 +188,9 @@ void resolve_storage(const Document& document, const Catalogs& catalogs, Scenari
     if (!cluster.exports() || (said == nullptr && cluster.costs.storage_s <= 0)) return;
     cluster.storage = sizer.size_of(cluster, said != nullptr ? *said : ComponentDocument{});
     // Without a replica, each node holds the only copy of some shards, and exports to their indices fail.
-    const bool lacks_replicas = !cluster.storage.is_relational && scenario.costs.secondary_storage && scenario.costs.secondary_storage->replicas == 0;
+    const bool is_priced_without = scenario.costs.secondary_storage && scenario.costs.secondary_storage->replicas == 0;
+    const bool is_said = said != nullptr && said->replicated.ok;
+    const bool lacks_replicas = !cluster.storage.is_relational && (is_said ? !*said->replicated : is_priced_without);
     for (Component& component : cluster.components)
       if (lacks_replicas && component.spec.name == storage_name) component.spec.needed = Enough::all;
   };

@@ -161,7 +161,7 @@ void Partition::elect(const Context& c) {
 void Partition::hand_over(const Context& c, Member next) {
   // With acks=1, a leader that is replaced while it runs has just acknowledged records that nobody will fetch.
   if (c.layout.rules.acks == Acks::leader && has(following_, next) && next != last_leader_ && ledger_.writable())
-    logs_[next].end -= std::min(logs_[next].end, c.assignment.round_trip);
+    logs_[next].end -= std::min(logs_[next].end, c.assignment.round_trip + InSyncRules::late_notice);
   for (Log& log : logs_) log.due = never;
   following_ = {};
   leader_ = last_leader_ = next;
