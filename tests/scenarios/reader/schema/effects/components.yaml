@@ -35,6 +35,7 @@
     management.nodePool: other
     management.identity: external
     cluster.components.secondaryStorage: off
+    cluster.components.secondaryStorage.replicated: false
     cluster.components.optimize: off
     cluster.components.connectors: off
     cluster.components.connectors.inbound: false

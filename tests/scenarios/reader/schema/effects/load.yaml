@@ -146,8 +146,7 @@
 - base: plain
   figures: obstacles
   with: {cluster.components: {}, cluster.resources.memory: 4GiB}
-  changes: {cluster.resources.heap: 5GiB, cluster.components.secondaryStorage.persistent: false,
-            cluster.components.secondaryStorage.replicated: false}
+  changes: {cluster.resources.heap: 5GiB, cluster.components.secondaryStorage.persistent: false}
   warns: {cluster.components.connectors.resources.heap: 5GiB, cluster.components.connectors.persistent: false,
           cluster.components.connectors.replicated: false}
 - base: plain
