@@ -144,11 +144,14 @@ class ScenarioDrawer {
     return fmt::format(", start: {{readyAfter: {:.0f}s}}", dice.magnitude(1.0, 300.0));
   }
 
-  // The writer of an external database, which fails over between zones.
-  std::string writer() const {
+  // Its own nodes, or an external service whose writer may fail over between zones.
+  std::string storage() const {
     fuzz::Dice dice(seed_, 76);
-    if (zones_ == 1 || dice.chance(0.5)) return {};
-    return fmt::format(", writer: {{zone: eu-west-1/a, zoneFailover: auto, zoneFailoverTakes: {:.0f}s}}", dice.magnitude(10.0, 600.0));
+    if (zones_ == 1 || dice.chance(0.5)) {
+      if (dice.chance(0.5)) return "runs: external";
+      return fmt::format("replicas: 3, resources: {{requests: {{cpu: 0.1}}}}, replicated: {}", dice.chance(0.5));
+    }
+    return fmt::format("runs: external, writer: {{zone: eu-west-1/a, zoneFailover: auto, zoneFailoverTakes: {:.0f}s}}", dice.magnitude(10.0, 600.0));
   }
 
   struct Members {
@@ -222,9 +225,8 @@ class ScenarioDrawer {
     const int gateways = dice.between(1, 3);
     const char* provider = dice.chance(0.5) ? "process" : "external";
     return fmt::format(
-        "client: {{{}}}, components: {{gateway: {{runs: process, replicas: {}}}, identityProvider: {{runs: {}}}, secondaryStorage: {{runs: "
-        "external{}}}}}",
-        fmt::join(keys, ", "), gateways, provider, writer());
+        "client: {{{}}}, components: {{gateway: {{runs: process, replicas: {}}}, identityProvider: {{runs: {}}}, secondaryStorage: {{{}}}}}",
+        fmt::join(keys, ", "), gateways, provider, storage());
   }
 
   std::string history() const {
