@@ -7,6 +7,7 @@
 #include "analysis/stats/replication.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/world/consequences.hpp"
+#include "models/world/recovery_times.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -115,8 +116,10 @@ double share_with_member_away(const world::Options& options, std::size_t cluster
 bool empty_wait_matters(const world::Options& options, std::size_t cluster) {
   const world::Cluster& of = options.clusters[cluster];
   const auto damages = [](const failure::Mode& mode) { return traits(mode.effect).damages_disks(); };
-  if (of.profile.match_may_fall || of.partitions.front().size() < 3 || std::none_of(options.modes.begin(), options.modes.end(), damages))
-    return false;
+  // An empty member that could vote at once still waits if it must first copy a retained log, which only a leader sends.
+  const world::MemberReplacement* replacement = world::replacement_of(options, cluster);
+  const bool votes_at_once = of.profile.match_may_fall && (replacement == nullptr || replacement->copy <= 0ns);
+  if (votes_at_once || of.partitions.front().size() < 3 || std::ranges::none_of(options.modes, damages)) return false;
   constexpr double longest_residual = 20;  // Means. The residual of a heavy tail may have no mean.
   const std::vector<Absence> absences = absences_of(options, cluster, RepairTimes(options));
   double emptied_per_s = 0, wait_s = 0;

@@ -259,6 +259,25 @@ faults: {swap: {scope: node, effect: replace, rate: 8/year, duration: 150s, repa
   EXPECT_THAT(misses_of(scenario, world, years_of(world)), testing::IsEmpty());
 }
 
+// An empty NATS server receives its streams only from a leader, so it cannot end a loss of the quorum.
+TEST(AMemberThatMustCopyItsLog, WaitsUntilTheOthersHaveAQuorum) {
+  const std::string text = R"(apiVersion: nines/v1
+kind: Scenario
+metadata: {name: copies}
+catalogs: {faults: none}
+topology:
+  regions: [{name: eu-west-1, zones: [a, b, c]}]
+  nodePools: {main: {zones: eu-west-1/*, nodes: 3}}
+cluster: {profile: nats-2.14, brokers: 3, partitions: 1, replication: 3, state: 1MiB, load: {appends: 5/s}}
+faults:
+  repair: {scope: node, effect: stop, rate: 4/year, duration: 12h}
+  swap: {scope: node, effect: replace, rate: 8/year, duration: 10min}
+)";
+  const Scenario scenario = read_scenario(text, "copies.yaml", embedded_catalogs()).value();
+  const world::Options world = to_world(scenario);
+  EXPECT_THAT(misses_of(scenario, world, years_of(world)), testing::IsEmpty());
+}
+
 // The machine returns within a minute, but its member only after it has been replaced. The solver stated a sixth of these failures.
 TEST(AMemberThatAwaitsItsReplacement, KeepsClientsWaitingUntilTheirKeepAliveEnds) {
   for (const char* way : {"leader", "any-member"}) {
