@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "analysis/exact/quorum.hpp"
 #include "analysis/exact/rates.hpp"
 #include "analysis/stats/replication.hpp"
 #include "models/failure/standstill.hpp"
 #include "models/world/consequences.hpp"
 #include "models/world/recovery_times.hpp"
+#include "models/world/starts.hpp"
 
 namespace nines::analysis {
 namespace {
@@ -107,6 +109,29 @@ struct Exposure {
   double meetings_per_s() const { return away * emptied_per_s + empty * stops_per_s; }
 };
 
+// An upper bound of the share of time in which a quorum waits for a member that needs a snapshot after a cut link. Another member must go
+// away during the cut or the transfer, or still be away at its start. The wait ends with the transfer, or when that member is back.
+double share_waiting_after_cuts(const world::Options& options, std::size_t cluster, const std::vector<Absence>& absences, const std::vector<double>& rates) {
+  if (!options.clusters[cluster].start.costs.is_added) return 0;
+  const failure::StartSteps steps = world::slowest_start(options, cluster);
+  const double transfer_s = world::slowest_reseed * world::reseed_s(options, cluster);
+  double transfers_per_s = 0, lagging = 0;
+  for (std::size_t m = 0; m < absences.size(); ++m) {
+    const failure::Mode& mode = options.modes[m];
+    if (absences[m].per_s <= 0 || !failure::is_link(mode.scope)) continue;
+    const double per_s = absences[m].per_s * steps.snapshot_share(mode.duration);
+    transfers_per_s += per_s;
+    lagging += per_s * (absences[m].mean_s + transfer_s);
+  }
+  double waiting = 0;
+  for (std::size_t m = 0; m < absences.size(); ++m) {
+    const double away_s = absences[m].mean_s;
+    const double per_s = traits(options.modes[m].effect).pauses ? absences[m].per_s : rates[m];
+    waiting += per_s * std::min(1.0, lagging + transfers_per_s * away_s) * std::min(transfer_s, away_s);
+  }
+  return std::min(1.0, waiting);
+}
+
 }  // namespace
 
 double share_with_member_away(const world::Options& options, std::size_t cluster, Duration longer) {
@@ -152,6 +177,24 @@ bool improvising_matters(const world::Options& options, const world::LastReplica
   return static_cast<double>(std::min(of.partitions.size(), options.brokers.size())) * changed > 0.005 * share_all_stopped(options, steps.cluster);
 }
 
+bool wait_after_cuts_matters(const world::Options& options) {
+  constexpr double notable = 0.3;  // The bound is at least twice the wait.
+  const auto cuts_links = [](const failure::Mode& mode) { return failure::is_link(mode.scope) && traits(mode.effect).takes_brokers(); };
+  if (std::ranges::none_of(options.modes, cuts_links)) return false;
+  const RepairTimes repairs(options);
+  const std::vector<double> rates = fault_rates(world::site_of(options), options.modes);
+  for (std::size_t c = 0; c < options.clusters.size(); ++c) {
+    const std::vector<Absence> absences = absences_of(options, c, repairs);
+    double elections = 0;
+    for (const Absence& one : absences) elections += one.per_s * seconds(options.clusters[c].profile.election_timeout);
+    const double least_other = share_waiting_after_cuts(options, c, absences, rates) / notable - elections;
+    if (least_other <= share_all_stopped(options, c)) continue;
+    const Model model = model_of(options).value();
+    if (least_other > QuorumSolver(model, c).some_lost(laws_of(model)).fraction) return true;
+  }
+  return false;
+}
+
 MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
   const RepairTimes repairs(options);
   const std::vector<Absence> absences = absences_of(options, cluster, repairs);
@@ -178,7 +221,7 @@ MemberAway::MemberAway(const world::Options& options, std::size_t cluster) {
   near_ = std::min(1.0, neighbours * away);
   const bool needs_third_fault = options.clusters[cluster].partitions.front().size() >= 5;
   const double meetings_per_s = all.meetings_per_s() - (needs_third_fault ? (1 - near_) * single.meetings_per_s() : 0);
-  more_ = near_ * cost + neighbours * meetings_per_s * reseed_s;
+  more_ = near_ * cost + neighbours * meetings_per_s * reseed_s + share_waiting_after_cuts(options, cluster, absences, rates);
   failovers_ = std::min(1.0, 2 * away);
   longest_failover_s_ = seconds(failure::longest_pause + repairs.election()) + (all.empty > 0 ? reseed_s : 0);
 }

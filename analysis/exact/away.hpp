@@ -17,6 +17,10 @@ bool empty_wait_matters(const world::Options& options, std::size_t cluster);
 // Whether the procedure is improvised, and may change the cluster's time without a quorum by more than 0.5 %.
 bool improvising_matters(const world::Options& options, const world::LastReplica& steps);
 
+// Whether quorums may spend a notable part of some cluster's downtime waiting for a member that needs a snapshot after a cut link.
+// The solver has only a bound of that time. expressible() must accept the world.
+bool wait_after_cuts_matters(const world::Options& options);
+
 class MemberAway {
  public:
   MemberAway(const world::Options& options, std::size_t cluster);

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "analysis/exact/away.hpp"
 #include "analysis/exact/clients/failures.hpp"
 #include "analysis/exact/full_disks.hpp"
 #include "analysis/exact/procedures/only_bounded.hpp"
@@ -60,10 +61,11 @@ Result<void> has_short_elections(const world::Options& world) {
   return fail({}, "an election timeout above 5 min is too long for the analytical method; use --method simulate");
 }
 
-Result<void> has_rare_backlogs(const world::Options& world) {
-  if (!analysis::needs_simulated_disks(world)) return {};
-  return fail({},
-              "exports often stop again before the previous backlog is cleared, which the analytical method cannot follow; use --method simulate");
+// What happens so often in this world that the solver's bound of it says too little. Empty if nothing does.
+std::string too_frequent_in(const world::Options& world) {
+  if (analysis::needs_simulated_disks(world)) return "exports often stop again before the previous backlog is cleared";
+  if (analysis::wait_after_cuts_matters(world)) return "a quorum often waits for a follower that needs a snapshot after a link failure";
+  return {};
 }
 
 // Whether one replication takes more than a tenth of the time limit. The simulation would then end with too few for an answer.
@@ -91,10 +93,11 @@ ChosenMethod choose_method(const Question& question, Request::Method requested) 
   if (solvable) solvable = has_short_elections(question.world);
   const auto check_rest = requested == rare ? is_at_rest : is_at_rest_when_sampled;
   if (solvable) solvable = check_rest(question.world, question.provenance.seed);
-  if (solvable && requested != automatic) solvable = has_rare_backlogs(question.world);
+  if (const std::string why = solvable ? too_frequent_in(question.world) : ""; !why.empty()) {
+    if (requested == automatic) return {simulate, why};
+    solvable = fail({}, why + ", which the analytical method cannot follow; use --method simulate");
+  }
   if (requested != automatic) return {requested, "it was requested", solvable ? Errors{} : solvable.error()};
-  if (solvable && analysis::needs_simulated_disks(question.world))
-    return {simulate, "exports often stop again before the previous backlog is cleared"};
   if (solvable && analysis::has_only_bounded_quorum(question.world))
     return {simulate, "the analytical method gives only bounds for most quorum losses of this design"};
   if (solvable) return {exact, "the analytical method covers every mechanism of this design"};

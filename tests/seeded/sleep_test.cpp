@@ -144,6 +144,31 @@ TEST(Sleep, CutsThatLastOneWayLeaveADigestThatEqualsTheOneThatNeverSlept) {
   RecordProperty("calm_share", std::to_string(seconds(sums.calm) / seconds(sums.all)));
 }
 
+// Links stay cut for longer than leaders keep their logs.
+RandomWorld with_snapshots_after_cuts(std::uint64_t seed, std::int64_t state_bytes) {
+  RandomWorld random = far_apart(random_world(seed));
+  world::Cluster& cluster = random.options.clusters[0];
+  cluster.load = {2.0, 512};
+  cluster.state_bytes = state_bytes;
+  cluster.start.costs.is_added = true;
+  cluster.profile.snapshots.period = 20s;
+  cluster.profile.snapshots.keep = 10;
+  const failure::Effect effect = seed % 4 == 3 ? failure::Effect::cut_one_way : failure::Effect::cut;
+  if (random.options.topology.zones.size() > 1)
+    random.options.modes.push_back(testing_worlds::exponential_mode("link", failure::Scope::zone_pair, effect, 300s, 100s));
+  random.options.horizon = 600s;
+  random.text += ", with snapshots after cut links";
+  return random;
+}
+
+TEST(Sleep, SnapshotsAfterCutLinksAreTheSameForTheSleeper) {
+  Sums sums;
+  const std::uint64_t count = seeds(40);
+  for (std::uint64_t seed = 0; seed < count && !HasFailure(); ++seed)
+    expect_equal_digests(with_snapshots_after_cuts(seed, seed % 2 == 0 ? 20'000'000 : 1'000'000'000), seed, sums);
+  EXPECT_GT(seconds(sums.calm), 0.3 * seconds(sums.all));
+}
+
 RandomWorld often_alone(std::uint64_t seed) {
   RandomWorld random = seed % 2 == 0 ? seeded::detecting_world(seed) : random_world(seed);
   if (seed % 5 == 0) testing_worlds::let_disks_fail(random, seed);

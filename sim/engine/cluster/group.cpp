@@ -143,7 +143,7 @@ void Group::deliver(const Context& c, std::uint32_t message) {
   const Office before{core.role() == raft::Role::leader, core.committed_in_term()};
   core.step(now(), received, c.out);
   carry_out(c, received.to);
-  if (recovery_.has_seen_loss() || c.delays_flushes()) check_leader(c, received.to, before);
+  if (checks_leaders(c)) check_leader(c, received.to, before);
 }
 
 void Group::step(const Context& c, raft::Member member, const raft::Input& input) {
@@ -155,7 +155,7 @@ void Group::step(const Context& c, raft::Member member, const raft::Input& input
   if (is_timeout && core.role() != raft::Role::leader) fast_forward_.note_timeout();
   if (is_timeout && core.role() == raft::Role::leader && member == view().present_leader()) fast_forward_.note_heartbeats();
   carry_out(c, member);
-  if (recovery_.has_seen_loss() || c.delays_flushes()) check_leader(c, member, before);
+  if (checks_leaders(c)) check_leader(c, member, before);
   if (!is_timeout || core.role() != raft::Role::leader) return;
   change_members(c, member);
   if (recovery_.waiting() != 0) admit_waiting(c, member);

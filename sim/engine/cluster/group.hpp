@@ -206,8 +206,12 @@ class Group {
   void admit_waiting(const Context& c, raft::Member leader);
   // Starts a group again whose waiting members no leader can admit, because a quorum has lost its data.
   void recover_majority(const Context& c);
+  // Sends a snapshot to the members that `leader` reaches again after a cut link, if they have missed too much.
+  void reach_cut_off(const Context& c, raft::Member leader);
   // After each step of a leader: looks for lost entries, and for followers that have caught up.
   void check_leader(const Context& c, raft::Member leader, Office before);
+  // Whether check_leader() can find anything.
+  bool checks_leaders(const Context& c) const { return recovery_.has_seen_loss() || recovery_.cut_off() != 0 || c.delays_flushes(); }
   void count_loss(std::uint64_t entries);
 
   // --- Changes of members: group_members.cpp ---

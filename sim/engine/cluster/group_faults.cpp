@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "sim/engine/cluster/group.hpp"
+#include "sim/engine/cluster/group/missed_log.hpp"
 
 namespace nines::world {
 
@@ -52,6 +53,10 @@ void Group::apply(const Context& c, Instant t, const Around& next, std::uint16_t
     has(without_data, m) ? start_without_data(c, m) : start(c, m, before);
   }
   if (recovery_.waiting() != 0) recover_majority(c);
+  if (before.reaches != next.reaches) {
+    recovery_.set_cut_off(recovery_.cut_off() | parts::cut_off_by(c, cause, before, next));
+    reach_cut_off(c, view().newest_leader());
+  }
   observe(c);
   if ((before.paused | before.hung | environment_.hung) != 0 || recovery_.behind() != 0) resume(c, before);
   if (recovery_.waiting() != 0 || membership_.is_changing()) prompt_quiescent_leaders(c);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/engine/cluster/group.hpp"
+#include "sim/engine/cluster/group/missed_log.hpp"
 
 namespace nines::world {
 
@@ -126,11 +127,22 @@ void Group::restore_backup(const Plan& plan, Instant t, Duration since_backup, s
   observe(c);
 }
 
+void Group::reach_cut_off(const Context& c, raft::Member leader) {
+  if (leader == raft::nobody || recovery_.cut_off() == 0) return;
+  const MemberSet outrun = parts::outrun_by(c, view(), leader, recovery_.cut_off());
+  recovery_.set_cut_off(recovery_.cut_off() & parts::with_missing_links(c, environment_));
+  if (outrun == 0) return;
+  for (raft::Member m = 0; m < c.group.members; ++m)
+    if (has(outrun, m)) recovery_.mark_outrun(m);
+  step(c, leader, raft::TakeSnapshot{c.cluster().state_bytes});
+}
+
 void Group::check_leader(const Context& c, raft::Member leader, Office before) {
   const raft::Core& core = cores_[leader];
   if (core.role() != raft::Role::leader) return;
   if (!before.led) storage_.note_elected(leader);
   storage_.note_appended(c, leader, core.log().last_index(), now());
+  if (!before.led) reach_cut_off(c, leader);
   if (!recovery_.has_seen_loss()) return;
   // A replaced leader may hear late that it has committed. It rightly lacks what its successor has committed.
   if (!before.had_committed && core.committed_in_term() && view().has_highest_term(leader)) {
@@ -146,7 +158,7 @@ void Group::check_leader(const Context& c, raft::Member leader, Office before) {
   }
   if (!before.led) {
     recovery_.note_elected(leader);
-    if (recovery_.emptied() != 0) step(c, leader, raft::TakeSnapshot{c.cluster().state_bytes});
+    if (recovery_.needs_snapshot()) step(c, leader, raft::TakeSnapshot{c.cluster().state_bytes});
     observe(c);
   }
   const bool some_catch_up = (recovery_.behind() & environment_.alive) != 0 && core.committed_in_term();

@@ -91,6 +91,39 @@ class SideEffects(unittest.TestCase):
                 self.assertGreater(lost_s("4GiB", "200s", method), 1.25 * lost_s("1MiB", "200s", method))
                 self.assert_near(lost_s("4GiB", "14s", method), lost_s("1MiB", "14s", method))
 
+    def stopped_s(self, cut_s, stop_at_s, state="4GiB"):
+        """The longest time without a leader, if zones a and b are cut apart and then one of the three zones stops."""
+        def of_zone(zone):
+            script = [f"{{at: 5s, fault: cut, on: [us-east-1/a, us-east-1/b], for: {cut_s}s}}",
+                      f"{{at: {stop_at_s}s, fault: stop, on: us-east-1/{zone}, for: 200s}}"]
+            settings = ["cluster.partitions=1", f"cluster.state={state}", f"incidents.one={{length: 1200s, script: [{', '.join(script)}]}}"]
+            words = [os.environ["NINES"], "incident", str(self.file), "--format", "json"]
+            done = subprocess.run(words + [word for one in settings for word in ("--set", one)], capture_output=True, text=True, check=True)
+            return max((row["length"] for row in json.loads(done.stdout)["outages"]["rows"]), default=0)
+        return max(of_zone(zone) for zone in "ac")
+
+    def test_a_quorum_waits_for_the_snapshot_of_a_follower_behind_a_cut_link(self):
+        self.assertGreater(self.stopped_s(700, 710), 60)
+        self.assertLess(self.stopped_s(700, 710, "1MiB"), 15)
+        self.assertLess(self.stopped_s(700, 900), 15, "The snapshot has arrived.")
+        self.assertLess(self.stopped_s(100, 110), 15, "The leader has kept its log.")
+
+    def test_the_solver_does_not_leave_out_the_wait_for_such_snapshots(self):
+        def run(state, cuts_per_year, method):
+            settings = [f"cluster.state={state}", "topology.nodePools.brokers.disk={type: gp3, size: 1TiB}", "simulation.replications=200",
+                        fault("scope: zone-pair, effect: cut", "30min", cuts_per_year),
+                        "faults.crash={scope: broker, effect: stop, rate: 50/year, duration: 10min}"]
+            words = [os.environ["NINES"], "run", str(self.file), "--method", method, "--format", "json", "--jobs", "1"]
+            return subprocess.run(words + [word for one in settings for word in ("--set", one)], capture_output=True, text=True)
+
+        def uptime(*how):
+            return json.loads(run(*how).stdout)["metrics"]["uptime.all"]
+        self.assertIn("a quorum often waits for a follower", run("8GiB", 100, "exact").stderr)
+        self.assertEqual(uptime("8GiB", 100, "auto"), uptime("8GiB", 100, "simulate"))
+        solved, simulated = uptime("4GiB", 10, "exact"), uptime("4GiB", 10, "simulate")
+        self.assertLess(solved["low"], simulated["high"])
+        self.assertGreater(solved["high"], simulated["low"])
+
     def test_a_cut_link_stops_the_exports_to_a_database(self):
         def settings(kind):
             return [components(f"connectors: off, secondaryStorage: {{kind: {kind}, runs: external}}"),

@@ -32,6 +32,11 @@ Duration Draws::link_heartbeat_phase(std::size_t channel, Duration period) const
   return from_seconds(streams_.of(first_key_ + channel, Purpose::phase).uniform(apart_from_ticks) * seconds(period));
 }
 
+double Draws::snapshot_phase() const {
+  constexpr Slot apart_from_heartbeats{3, 0};
+  return streams_.of(first_key_, Purpose::phase).uniform(apart_from_heartbeats);
+}
+
 double Draws::readable_share(raft::Member member, std::uint32_t incarnation) const {
   return streams_.of(first_key_ + member, Purpose::bit_rot).uniform({0, incarnation});
 }

@@ -50,6 +50,8 @@ class Draws {
   Duration tick_phase(const Context& c, raft::Member member, std::uint32_t incarnation) const;
   // When the link heartbeats of a channel are sent, within their period.
   Duration link_heartbeat_phase(std::size_t channel, Duration period) const;
+  // When the product takes its routine snapshots, as a share of their period.
+  double snapshot_phase() const;
   // The share of a damaged log's tail that can still be read, in (0, 1).
   double readable_share(raft::Member member, std::uint32_t incarnation) const;
 

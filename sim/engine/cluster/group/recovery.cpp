@@ -41,9 +41,15 @@ void Recovery::mark_emptied(raft::Member member) {
   removal_.members.erase(member);  // If it loses its disk again, it must be removed again.
 }
 
+void Recovery::mark_outrun(raft::Member member) {
+  mark_behind(member);
+  outrun_.insert(member);
+}
+
 void Recovery::mark_complete(raft::Member member) {
   behind_.erase(member);
   emptied_.erase(member);
+  outrun_.erase(member);
 }
 
 bool Recovery::mark_caught_up(Cores cores, raft::Member leader) {
@@ -59,7 +65,7 @@ bool Recovery::mark_caught_up(Cores cores, raft::Member leader) {
 }
 
 void Recovery::forget(raft::Member member) {
-  for (MemberSet* members : {&available_, &waiting_, &behind_, &emptied_, &invalid_, &removal_.members}) members->erase(member);
+  for (MemberSet* members : {&available_, &waiting_, &behind_, &emptied_, &outrun_, &cut_off_, &invalid_, &removal_.members}) members->erase(member);
 }
 
 bool Recovery::is_removal_proposed(raft::Member leader, raft::Term term, MemberSet members) const {
@@ -80,7 +86,7 @@ void Recovery::note_elected(raft::Member leader) {
 }
 
 void Recovery::add_to(Hash& hash) const {
-  for (const Members members : {waiting_, behind_, emptied_, invalid_}) hash.add(members);
+  for (const Members members : {waiting_, behind_, emptied_, outrun_, cut_off_, invalid_}) hash.add(members);
 }
 
 }  // namespace nines::world::parts

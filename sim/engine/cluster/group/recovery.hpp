@@ -1,4 +1,4 @@
-// Tracks the members that have lost their data, until they have it again.
+// Tracks the members that have lost or missed data, until they have it again.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@ namespace nines::world::parts {
 //
 //   complete --- its disk is lost ------> (down) ---> waiting ---> behind and emptied ---> complete
 //   complete --- its log loses its end --> (down) ---------------> behind ---------------> complete
+//   complete --- a link is cut ---------> cut off ---------------> behind and outrun ----> complete
 //
 // The profile's `match_may_fall` says whether a follower may take back what it has acknowledged, as in Zeebe. If so, a
 // member with an empty disk does not wait: it returns under its old name and votes at once, perhaps a second time in one
@@ -37,6 +38,10 @@ class Recovery {
   MemberSet behind() const { return behind_; }
   // Those of behind() that started on an empty disk. They are sent a snapshot.
   MemberSet emptied() const { return emptied_; }
+  // A link of theirs is cut, so they may be missing what the leader writes.
+  MemberSet cut_off() const { return cut_off_; }
+  // Whether a leader must send a snapshot, because some member is emptied or has missed log that leaders no longer keep.
+  bool needs_snapshot() const { return (emptied_ | outrun_) != 0; }
   // They are down, and their disks will be wiped when they start.
   MemberSet invalid() const { return invalid_; }
   // Their brokers are up and not paused. Unlike Membership::ready(), this lacks the members that are outside.
@@ -57,9 +62,11 @@ class Recovery {
   void expect_loss() { has_seen_loss_ = true; }
   void mark_invalid(raft::Member member) { invalid_.insert(member); }
   void mark_waiting(raft::Member member);
-  // The member has lost entries, or will start without them. This and the next imply expect_loss().
+  void set_cut_off(MemberSet members) { cut_off_ = members; }
+  // The member has lost entries, or will start without them. This and the next two imply expect_loss().
   void mark_behind(raft::Member member);
   void mark_emptied(raft::Member member);
+  void mark_outrun(raft::Member member);
   void mark_complete(raft::Member member);
   // Marks the followers of `leader` as complete that hold all that it has committed. Returns whether there were any.
   bool mark_caught_up(Cores cores, raft::Member leader);
@@ -101,6 +108,8 @@ class Recovery {
   MemberSet paused_;   // As in the last environment, with the waiting members.
   MemberSet behind_;
   MemberSet emptied_;  // A subset of behind_.
+  MemberSet outrun_;   // A subset of behind_.
+  MemberSet cut_off_;
   MemberSet invalid_;
   bool has_seen_loss_ = false;
 };
