@@ -133,6 +133,15 @@ class SideEffects(unittest.TestCase):
                 self.assertGreater(self.lost_s("uptime.all", settings("postgresql"), method), 86400)
                 self.assertLess(self.lost_s("uptime.all", settings("elasticsearch"), method), 60)
 
+    def test_a_database_is_down_for_a_component_that_is_wholly_cut_off_from_it(self):
+        settings = [components("connectors: off, secondaryStorage: {kind: postgresql, runs: external, writer: {zone: us-east-1/a}}, "
+                               "tasklist: {runs: process, nodePool: programs, replicas: 3}"),
+                    "topology.nodePools.programs={zones: us-east-1/b, nodes: 3, type: m6i.2xlarge}",
+                    fault("scope: zone-pair, effect: cut", "10min", 10)]
+        for method in METHODS:
+            with self.subTest(method=method):
+                self.assert_near(self.lost_s("capability.work-on-user-tasks.uptime", settings, method), 10 * 600)
+
     def test_a_pod_without_room_elsewhere_waits_for_its_node(self):
         def lost_s(nodes, method):
             pool = f"topology.nodePools.programs={{zones: us-east-1/a, nodes: {nodes}, type: m6i.large}}"
