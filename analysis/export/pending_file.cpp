@@ -81,7 +81,7 @@ void inherit_permissions(const std::string& replaced, int file) {
   struct stat old {};
   if (stat(replaced.c_str(), &old) != 0) return;
   if (::fchown(file, old.st_uid, old.st_gid) != 0) std::ignore = ::fchown(file, static_cast<uid_t>(-1), old.st_gid);
-  std::ignore = ::fchmod(file, old.st_mode & ACCESSPERMS);
+  std::ignore = ::fchmod(file, old.st_mode & (S_IRWXU | S_IRWXG | S_IRWXO));
 }
 
 // Copies a whole file to a pipe or a device. Returns 0, or the error number.
