@@ -8,7 +8,7 @@ endif()
 
 file(GLOB benches CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_bench.cpp)
 add_executable(nines_bench compare.cpp ${benches} ${PROJECT_SOURCE_DIR}/tests/reference/drawn_scenario.cpp)
-target_link_libraries(nines_bench PRIVATE nines_options sim_run sim_commands_sweep sim_commands_fuzz fmt::fmt benchmark::benchmark)
+target_link_libraries(nines_bench PRIVATE nines_options sim_run sim_commands_sweep sim_commands_fuzz sim_engine_requests fmt::fmt benchmark::benchmark)
 
 find_path(NS3_INCLUDE_DIR ns3/core-module.h)
 find_library(NS3_CORE_LIBRARY NAMES ns3-core)

@@ -36,7 +36,7 @@ Options options_of(const std::string& text) {
   const auto catalogs = scenarios::read_catalogs(scenarios::embedded_files("catalog"));
   SIM_CHECK(catalogs.has_value(), "the built-in catalogues can be read");
   const auto read = scenarios::read_scenario(text, "bench", *catalogs);
-  SIM_CHECK(read.has_value(), read ? "" : read.error().front().what.c_str());
+  SIM_CHECK(read.has_value(), read ? "" : read.error().front().what.text.c_str());
   return scenarios::to_world(*read);
 }
 
