@@ -178,7 +178,7 @@ bool improvising_matters(const world::Options& options, const world::LastReplica
 }
 
 bool wait_after_cuts_matters(const world::Options& options) {
-  constexpr double notable = 0.3;  // The bound is at least twice the wait.
+  constexpr double notable = 0.3;  // Of the other downtime. Below that, the interval allows for the wait.
   const auto cuts_links = [](const failure::Mode& mode) { return failure::is_link(mode.scope) && traits(mode.effect).takes_brokers(); };
   if (std::ranges::none_of(options.modes, cuts_links)) return false;
   const RepairTimes repairs(options);
