@@ -63,8 +63,8 @@ case "$level $*" in
   *" -R"* | *" --tests-regex"* | *" --below "*) ;;
   test*) targets=tests_usual ;;
 esac
-[ $level = test ] && bench=OFF || bench=ON   # Only --all runs the benchmarks, but no change may break their build.
-add release test -DNINES_LONG_TESTS=$long -DNINES_BENCH=$bench ${NINES_WERROR:+-DNINES_WERROR=$NINES_WERROR}
+[ $level = test ] && bench= || bench=-DNINES_BENCH=ON   # Only --all runs the benchmarks, but no change may break their build.
+add release test -DNINES_LONG_TESTS=$long $bench ${NINES_WERROR:+-DNINES_WERROR=$NINES_WERROR}
 [ $level != test ] || exec python3 tests/run.py $trees --part usual "$@"
 
 # links COMPILER SANITIZERS: whether the compiler has these sanitizers. It is asked only if packages are missing.
